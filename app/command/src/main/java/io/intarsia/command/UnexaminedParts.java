@@ -7,11 +7,9 @@ import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
-import io.intarsia.remote.client.UnknownOperationException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,21 +39,13 @@ public final class UnexaminedParts {
 
   /** Adds those of a whole version. */
   public UnexaminedParts of(ImageReference version) throws IOException {
-    try {
-      parts.addAll(library.coverage().ofVersion(version));
-    } catch (UnknownOperationException e) {
-      addFromDetails(version, null);
-    }
+    parts.addAll(library.coverage().ofVersion(version));
     return this;
   }
 
   /** Adds those that may affect a path. */
   public UnexaminedParts of(PathReference path) throws IOException {
-    try {
-      parts.addAll(library.coverage().ofPath(path));
-    } catch (UnknownOperationException e) {
-      addFromDetails(path.image(), path.partition());
-    }
+    parts.addAll(library.coverage().ofPath(path));
     return this;
   }
 
@@ -63,14 +53,9 @@ public final class UnexaminedParts {
   public UnexaminedParts ofImages(
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
-    try {
-      library.coverage().ofImages(image, allVersions).stream()
-          .filter(part -> isSelected.test(part.version().version()))
-          .forEach(parts::add);
-    } catch (UnknownOperationException e) {
-      program.hint(
-          "the server is too old to report partitions that it could not read; 'intarsia show' lists them");
-    }
+    library.coverage().ofImages(image, allVersions).stream()
+        .filter(part -> isSelected.test(part.version().version()))
+        .forEach(parts::add);
     return this;
   }
 
@@ -78,14 +63,9 @@ public final class UnexaminedParts {
   public void ofPackages(
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
-    try {
-      library.coverage().ofPackages(image, allVersions).stream()
-          .filter(part -> isSelected.test(part.version().version()))
-          .forEach(parts::add);
-    } catch (UnknownOperationException e) {
-      program.hint(
-          "the server is too old to report damaged package databases; 'intarsia packages' lists them");
-    }
+    library.coverage().ofPackages(image, allVersions).stream()
+        .filter(part -> isSelected.test(part.version().version()))
+        .forEach(parts::add);
   }
 
   /** Adds the package databases that could not be read in a version. */
@@ -107,20 +87,6 @@ public final class UnexaminedParts {
   public UnexaminedParts withoutAbsentData() {
     parts.removeIf(part -> part.kind() == Kind.ABSENT_DATA);
     return this;
-  }
-
-  /** A server of an earlier release reports only the problems that {@code show} lists. */
-  private void addFromDetails(ImageReference version, @Nullable String only) throws IOException {
-    VersionDetails details = library.show(version);
-    ImageReference exact = exact(details);
-    details.disks().stream()
-        .flatMap(disk -> disk.partitions().stream())
-        .filter(place -> only == null || place.name().equals(details.partitionName(only)))
-        .filter(place ->
-            place.problem() != null
-                && (place.filesystem() == null || !place.filesystem().understood()))
-        .map(place -> UnreadPlace.unread(place.name(), Kind.OTHER, String.valueOf(place.problem())))
-        .forEach(place -> parts.add(Unexamined.of(exact, place)));
   }
 
   private static ImageReference exact(VersionDetails details) {

@@ -122,7 +122,7 @@ final class RecentBackups {
     try {
       return new DueTimes(store.call(library -> library.backups().latestRuns()), history);
     } catch (IOException e) {
-      DebugLog.ignored("cannot read the runs", e); // the server may be of an older release
+      DebugLog.ignored("cannot read the runs", e);
       return new DueTimes(List.of(), history);
     }
   }

@@ -145,7 +145,7 @@ final class RunRecorder {
         return true;
       });
     } catch (IOException e) {
-      // Only the web UI misses it, and older servers do not accept it.
+      // Only the web UI misses it.
       DebugLog.ignored("cannot record the progress", e);
     }
   }
@@ -162,7 +162,7 @@ final class RunRecorder {
     }
   }
 
-  /** The backups continue even if the store is full, or its server is of an older release. */
+  /** The backups continue even if the store is full. */
   void beat(StoreConnection store) {
     if (isPartial) {
       recordProgress(store);

@@ -8,7 +8,6 @@ import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.nightly.settings.JobSettings;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.OtherJobs;
-import io.intarsia.remote.client.UnknownOperationException;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.List;
@@ -43,8 +42,6 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
       settings.respect(jobs);
       jobs.warnings(vms).forEach(settings::addWarning);
       inheritance.warnings(jobs, vms).forEach(settings::addWarning);
-    } catch (UnknownOperationException e) {
-      DebugLog.ignored("the server is too old to record policies", e);
     } catch (IOException e) {
       settings.addProblem("cannot read what other jobs keep: " + Failure.of(e).message());
     }

@@ -183,7 +183,7 @@ class LibraryServerTest {
   @Test
   void abortedUploadCreatesNoVersion() throws Exception {
     send(
-        "POST /library/checkin HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n",
+        "POST /library/v2/checkin HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n",
         chunk("{\"call\":[{\"name\":\"half\",\"freeSpace\":\"KEEP\",\"index\":true}]}\n"),
         chunk("{\"file\":{\"id\":0,\"size\":1000000,\"description\":\"/etc/shadow\"}}\n"));
     Library remote = RemoteLibrary.open(socket);
@@ -348,7 +348,7 @@ class LibraryServerTest {
     try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       client.write(
           text(
-              "POST /library/disk HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+              "POST /library/v2/disk HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
                   + chunk("{\"call\":[\"interrupted\",0]}\n")
                   + chunk(lastRequest)));
       client.shutdownOutput();
@@ -406,8 +406,8 @@ class LibraryServerTest {
         "GET /metrics; 200; intarsia_versions",
         "GET /metrics; 200; intarsia_read_cache_errors_total",
         "GET /%zz; 400; error",
-        "POST /library/repair; 404; no such endpoint",
-        "POST /library/list; 400; must begin with",
+        "POST /library/v2/repair; 409; upgrade the server",
+        "POST /library/v2/list; 400; must begin with",
       })
   void validatesRequestPathsAndParameters(String request, int status, String expected)
       throws IOException {

@@ -15,7 +15,6 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.GivenMachine.Changes;
 import io.intarsia.library.checkin.GivenMachine.Disk;
-import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -216,29 +215,7 @@ class MachineThroughServerTest {
             new WholeMessagesProxy(server.port(), head -> head.replace("-machine", "-later"));
         Library remote = connect("http://127.0.0.1:" + proxy.port())) {
       assertThatThrownBy(() -> remote.checkIn(machine, REQUEST, Progress.none()))
-          .hasMessageContainingAll("does not support this operation", "upgrade the server");
-    }
-  }
-
-  /** The proxy hides the operation that older servers lack. They ignore unknown rules. */
-  @ParameterizedTest
-  @ValueSource(strings = {"hourly", "yearly", "zones"})
-  void newRetentionRulesNeverReachAnOlderServer(String rule) throws IOException {
-    Disk disk = new Disk(new MemorySource("disk", randomBytes(512)), 512, null);
-    Retention daily = new Retention(0, 1, 0, 0);
-    Retention policy =
-        rule.equals("zones")
-            ? daily.union(daily.in(Retention.zone("Asia/Tokyo")))
-            : Retention.of(name -> name.equals(rule) ? 1 : 0);
-    try (WholeMessagesProxy proxy =
-            new WholeMessagesProxy(server.port(), head -> head.replace("-v2", "-later"));
-        Library older = connect("http://127.0.0.1:" + proxy.port());
-        Library current = connect("http://127.0.0.1:" + server.port())) {
-      current.checkIn(new GivenMachine(List.of(disk), List.of(), null), REQUEST, Progress.none());
-      assertThatThrownBy(() -> older.removeAllBut("vm", policy, false))
-          .hasMessageContaining("upgrade the server");
-      assertThat(older.removeAllBut("vm", daily, false).versions()).isEmpty();
-      assertThat(current.removeAllBut("vm", policy, false).versions()).isEmpty();
+          .hasMessageContainingAll("too old for this client", "upgrade the server");
     }
   }
 

@@ -265,7 +265,8 @@ class NetworkTest {
         "502 Bad Gateway|Content-Type: text/html; the server behind the proxy is not responding",
         "504 Gateway Timeout|Content-Type: text/html; proxy_read_timeout in nginx",
         "408 Request Timeout|Content-Type: text/html; client_body_timeout in nginx",
-        "200 OK|Intarsia-Protocol: 99; uses protocol version 99",
+        "200 OK|Intarsia-Protocol: 99; upgrade this client",
+        "404 Not Found|Intarsia-Protocol: 1; is too old for this client",
       })
   void explainsResponsesFromOtherServersAndProxies(String headers, String message)
       throws Exception {
@@ -300,7 +301,7 @@ class NetworkTest {
           });
       long begin = System.nanoTime();
       assertFails(
-          access("http://127.0.0.1:" + busy.getLocalPort(), token, null), "uses protocol version");
+          access("http://127.0.0.1:" + busy.getLocalPort(), token, null), "upgrade this client");
       assertThat(System.nanoTime() - begin).isGreaterThan(1_000_000_000L);
       responder.join();
     }

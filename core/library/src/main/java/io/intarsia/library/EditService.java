@@ -16,19 +16,11 @@ public interface EditService {
   void requireCheckIn(String name) throws IOException;
 
   /**
-   * Writes a chunk or an encoded object.
+   * Writes up to {@link #MAX_PARTS} chunks or encoded objects. Each follows its length as a 32-bit
+   * integer. The length is -1 for a damaged part, except that damage to the first is an error.
    *
-   * @param versions the ids of readable versions, one of which contains it
-   * @param name its hexadecimal fingerprint
-   */
-  void sendPart(List<String> versions, String name, boolean isObject, OutputStream out)
-      throws IOException;
-
-  /**
-   * Like {@link #sendPart}, for up to {@link #MAX_PARTS} names. Each part follows its length as a
-   * 32-bit integer. The length is -1 for a damaged part, except that damage to the first is an
-   * error.
-   *
+   * @param versions the ids of readable versions that contain them
+   * @param names their hexadecimal fingerprints
    * @param maxBytes no further part is sent once this size is reached
    */
   void sendParts(

@@ -33,13 +33,6 @@ record LocalEdits(Library library, Workspaces workspaces) implements EditService
   }
 
   @Override
-  public void sendPart(List<String> versions, String name, boolean isObject, OutputStream out)
-      throws IOException {
-    out.write(
-        workspaces.call(workspace -> new ReadableParts(workspace, versions).read(name, isObject)));
-  }
-
-  @Override
   public void sendParts(
       List<String> versions, List<String> names, boolean areObjects, int maxBytes, OutputStream out)
       throws IOException {

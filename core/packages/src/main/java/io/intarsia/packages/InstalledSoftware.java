@@ -12,16 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param containers the containers and snaps whose system packages are not listed, for people
  * @param defaultKernels those of the system's kernels that may boot by default; empty if that is
  *     unknown, or if there is only one
- * @param hasOrigins false if it comes from a server of release 0.6.0 or older, which reports no
- *     {@link InstalledPackage#origin} and no containers, and omits some Java archives
  */
 public record InstalledSoftware(
     @Nullable OperatingSystem system,
     List<InstalledPackage> packages,
     List<String> notes,
     List<String> containers,
-    List<String> defaultKernels,
-    boolean hasOrigins) {
+    List<String> defaultKernels) {
   public InstalledSoftware {
     packages = List.copyOf(packages);
     notes = List.copyOf(notes);
@@ -30,15 +27,15 @@ public record InstalledSoftware(
   }
 
   public InstalledSoftware withPackages(List<InstalledPackage> other) {
-    return new InstalledSoftware(system, other, notes, containers, defaultKernels, hasOrigins);
+    return new InstalledSoftware(system, other, notes, containers, defaultKernels);
   }
 
   public InstalledSoftware withNotes(List<String> other) {
-    return new InstalledSoftware(system, packages, other, containers, defaultKernels, hasOrigins);
+    return new InstalledSoftware(system, packages, other, containers, defaultKernels);
   }
 
   public InstalledSoftware withDefaultKernels(List<String> other) {
-    return new InstalledSoftware(system, packages, notes, containers, other, hasOrigins);
+    return new InstalledSoftware(system, packages, notes, containers, other);
   }
 
   /** The system whose release applies to a package; null if it is unknown. */

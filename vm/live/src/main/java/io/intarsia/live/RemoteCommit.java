@@ -51,8 +51,8 @@ record RemoteCommit(
   }
 
   /**
-   * Asks an owner that opened the live image during the commit to rebase. Older releases do not
-   * reply; their next commit includes these writes again.
+   * Asks an owner that opened the live image during the commit to rebase. If it ends without a
+   * reply, the next commit includes these writes again.
    */
   static void rebase(Owner owner, String name, ImageReference version, int nextLayer)
       throws IOException {

@@ -125,7 +125,7 @@ public final class ListCommand extends LibraryCommand {
     return space == null ? "-" : prefix + Sizes.text(part.applyAsLong(space));
   }
 
-  /** The list must also work if the index is damaged, or the server is of an older release. */
+  /** The list must also work if the index is damaged. */
   private static SpaceReport space(LibraryServices library) {
     try {
       return library.space().estimate();

@@ -150,7 +150,7 @@ public final class ExtractCommand extends LibraryCommand {
     try {
       ExtractPreview preview = library.inspection().previewExtraction(paths, program.progress());
       preview.warnings().forEach(this::warnOnce);
-      if (directory().equals(ARCHIVE) && preview.isKnown()) {
+      if (directory().equals(ARCHIVE)) {
         program.hint("writing an archive of " + SizeText.of(preview.archiveBytes()));
       }
     } catch (DamagedVersionException | RemoteDamageException e) {
@@ -227,7 +227,7 @@ public final class ExtractCommand extends LibraryCommand {
     try (SocketDownload out =
         SocketDownload.accept(FileArguments.path(directory()), program.progress(), totalBytes)) {
       if (file.type() == FileType.DIRECTORY) {
-        requireAsAnnounced(preview, library.extractTar(List.of(source), out, Progress.none()));
+        requireUndamaged(library.extractTar(List.of(source), out, Progress.none()));
       } else {
         library.cat(source, out);
       }
@@ -236,13 +236,9 @@ public final class ExtractCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private void requireAsAnnounced(ExtractPreview preview, ExtractResult result)
-      throws LibraryException {
-    if (!preview.isKnown()) {
-      result.notKept().forEach(notKept -> warnOnce(notKept.toString()));
-    }
+  private void requireUndamaged(ExtractResult result) throws LibraryException {
     noteDamagedFiles(result);
-    if (!result.damaged().isEmpty() || (result.missing() > 0 && !preview.isKnown())) {
+    if (!result.damaged().isEmpty()) {
       throw new LibraryException(
           "some files could not be read, so the download was aborted; download the others"
               + " separately, or copy them with 'intarsia extract'");

@@ -12,7 +12,6 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.LibraryServices;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.account.AccessToken;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.account.NewToken;
@@ -106,7 +105,7 @@ public final class TokenCommand extends LibraryCommand {
         printList(
             tokens, (json, token) -> json(json, token).endObject(), text -> text(text, tokens));
       } else if (chosen == Action.create) {
-        print(create(accounts));
+        print(accounts.createToken(request()));
       } else {
         accounts.revokeToken(idOrPurpose.get());
         printReport(
@@ -115,18 +114,6 @@ public final class TokenCommand extends LibraryCommand {
       }
     }
     return ExitStatus.DONE;
-  }
-
-  private NewToken create(AccountService accounts) throws IOException {
-    try {
-      return accounts.createToken(request());
-    } catch (LibraryException e) {
-      // This is all that release 0.6.0 says about a constant that it does not know.
-      if (release.get() && String.valueOf(e.getMessage()).contains("type TokenRights")) {
-        throw new LibraryException("the server is too old for --release tokens; upgrade it", e);
-      }
-      throw e;
-    }
   }
 
   private TokenRequest request() {

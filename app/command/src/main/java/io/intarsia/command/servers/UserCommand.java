@@ -114,7 +114,7 @@ public final class UserCommand extends LibraryCommand {
         printList(all, UserCommand::json, text -> text(text, all));
       } else {
         Account changed = change(accounts, chosen, name.get());
-        Account account = email.isAbsent() ? changed : withStoredEmail(accounts);
+        Account account = email.isAbsent() ? changed : find(accounts, name.get());
         printReport(json -> json(json, account), text -> text.line(outcome(chosen, account)));
         if (chosen == Action.add) {
           warnAboutExistingPermissions(library);
@@ -163,16 +163,6 @@ public final class UserCommand extends LibraryCommand {
 
   private @Nullable String emailOr(@Nullable String current) {
     return email.isAbsent() ? current : email.get().equals("off") ? "" : email.get();
-  }
-
-  /** Reads the account back, because an older server ignores the address. */
-  private Account withStoredEmail(AccountService accounts) throws IOException {
-    Account stored = find(accounts, name.get());
-    if (stored.email() == null && !"".equals(emailOr(null))) {
-      throw new LibraryException(
-          "the account was saved without its e-mail address; upgrade the server, then run 'intarsia user change' with --email");
-    }
-    return stored;
   }
 
   /** Warns if the name of a new account already has permissions, or had them in the past. */

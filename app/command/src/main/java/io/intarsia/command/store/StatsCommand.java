@@ -91,7 +91,7 @@ public final class StatsCommand extends LibraryCommand {
     try {
       space = library.space().measure(program.progress());
     } catch (IOException e) {
-      failure = e; // the totals may still be available, as from a server of an older release
+      failure = e; // the totals may still be available
     }
     LibraryStats stats = library.stats();
     if (failure != null) {

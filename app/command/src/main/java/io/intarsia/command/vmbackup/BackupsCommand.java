@@ -173,7 +173,7 @@ public final class BackupsCommand extends LibraryCommand {
   private List<NightlyRun> latestRuns(BackupRecords backups) {
     try {
       return backups.latestRuns().stream().map(NightlyRun::checkedOnThisHost).toList();
-    } catch (IOException e) { // the server may be of an older release
+    } catch (IOException e) {
       program.hint("cannot read the runs of the nightly job: " + e.getMessage());
       return List.of();
     }
@@ -204,7 +204,7 @@ public final class BackupsCommand extends LibraryCommand {
   private List<MirrorStatus> mirrors(BackupRecords backups) {
     try {
       return backups.mirrors();
-    } catch (IOException e) { // the server may be of an older release
+    } catch (IOException e) {
       program.hint("cannot read the state of the mirrors: " + e.getMessage());
       return List.of();
     }

@@ -101,7 +101,7 @@ public final class LiveCommand extends LibraryCommand {
     return image.vm() == null ? "" : LiveVm.STOPPED;
   }
 
-  /** Older servers say only whether a VM is running. */
+  /** A live image without a VM counts as stopped. */
   private static LiveVm vm(LiveImage image) {
     LiveVm vm = image.vm();
     return vm != null

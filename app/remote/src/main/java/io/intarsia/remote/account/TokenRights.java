@@ -10,7 +10,7 @@ public enum TokenRights {
   READ(AccessRight.READ),
   /** Read images and add versions. */
   WRITE(AccessRight.WRITE),
-  /** Like {@link #WRITE}, and choose default versions. Older servers refuse this name. */
+  /** Like {@link #WRITE}, and choose default versions. */
   RELEASE(AccessRight.WRITE),
   /** Everything. */
   ALL(AccessRight.ADMIN);

@@ -2,7 +2,6 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RoundTrip;
 import io.intarsia.remote.ssh.SshAddress;
 import io.intarsia.remote.ssh.SshLogin;
@@ -38,7 +37,7 @@ final class Connections implements AutoCloseable {
   private static final int KEEPALIVE_INTERVAL_SECONDS = 10;
   private static final int KEEPALIVE_PROBES = 3;
   private static final int MAX_IDLE = 8;
-  private static final int OK = 200;
+
   private static final int MIN_REQUEST_BYTES = 256 << 10;
 
   /**
@@ -55,8 +54,7 @@ final class Connections implements AutoCloseable {
   private final Trust trust;
   private final Timeouts timeouts;
   private final Outage outage;
-  private volatile @Nullable Boolean supportsResumableCalls;
-  private volatile boolean sendsHeartbeat;
+  private volatile boolean hasAnswered;
   private volatile boolean wantsCompression;
   private volatile int requestBytes = MIN_REQUEST_BYTES;
 
@@ -67,7 +65,7 @@ final class Connections implements AutoCloseable {
     this.trust = new Trust(access.caFile());
     SshAddress sshAddress = access.address().ssh();
     SshLogin.Limits limits =
-        new SshLogin.Limits(timeouts.stall(), timeouts.probe(), timeouts.silence());
+        new SshLogin.Limits(timeouts.stall(), timeouts.relogin(), timeouts.silence());
     this.ssh = sshAddress == null ? null : new SshLogin(sshAddress, access.sshCommand(), limits);
   }
 
@@ -88,30 +86,19 @@ final class Connections implements AutoCloseable {
     return outage;
   }
 
-  /** Whether the server is known to send {@link Protocol#WORKING}. */
-  boolean sendsHeartbeat() {
-    return sendsHeartbeat;
-  }
-
   ServerAccess access() {
     return access;
   }
 
-  /**
-   * Whether the server supports resumable calls ({@link RoundTrip}); null until its first response.
-   */
-  @Nullable Boolean supportsResumableCalls() {
-    return supportsResumableCalls;
+  /** Whether the server has answered a {@link RoundTrip}. */
+  boolean hasAnswered() {
+    return hasAnswered;
   }
 
-  /** Records the server capabilities that a response reveals. */
   void onResponse(ResponseHead head) {
     outage.ended();
-    sendsHeartbeat = head.sendsHeartbeat();
     if (head.callState() != null) {
-      supportsResumableCalls = true;
-    } else if (supportsResumableCalls == null && head.status() == OK) {
-      supportsResumableCalls = false;
+      hasAnswered = true;
     }
   }
 

@@ -7,15 +7,13 @@ import java.io.IOException;
 /** The transport for the messages of one call. */
 interface Exchange extends AutoCloseable {
   /**
-   * Starts a call. Over a network, where there may be proxies, the call is resumable. Unix sockets,
-   * SSH and servers without resumable calls use a single full-duplex request.
+   * Starts a call. Over a network, where there may be proxies, the call is resumable. Unix sockets
+   * and SSH use a single full-duplex request.
    *
    * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
   static Exchange begin(StallDetector stalls, Operation operation) throws IOException {
-    boolean isOneWay = !operation.isInteractive() && !operation.sendsBytes();
     return stalls.connections().access().address().isHttp()
-            && (isOneWay || ResumableExchange.isSupportedBy(stalls))
         ? new ResumableExchange(stalls, operation)
         : DuplexExchange.begin(stalls, operation);
   }

@@ -70,7 +70,7 @@ final class RemoteCall {
     boolean isOpen = false;
     try (OfferedFiles _ = sendRequest(exchange)) {
       if (operation.opensDisk()) {
-        Object disk = RemoteFiles.ofServer(exchange.wire()).disk(exchange::close);
+        Object disk = new RemoteFiles(exchange.wire()).disk(exchange::close);
         isOpen = true;
         return disk;
       }
@@ -87,11 +87,6 @@ final class RemoteCall {
         exchange.close();
       }
     }
-  }
-
-  /** Whether the server has responded with an error. */
-  boolean wasRefused() {
-    return wasRefused;
   }
 
   private void bind() throws IOException {

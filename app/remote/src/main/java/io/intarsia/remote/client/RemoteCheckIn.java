@@ -6,7 +6,6 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
-import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -63,10 +62,8 @@ record RemoteCheckIn(LibraryServices library, ServerAddress server, Path scratch
           addKnownVersion(image, reference(versions.getLast()), base == null);
         }
         CheckInResult stored = image.checkIn(request, null, progress);
-        if (request.keepDefault() && recordsStates(versions)) {
+        if (request.keepDefault()) {
           image.keepDefault();
-        } else if (request.keepDefault() && !versions.isEmpty()) {
-          keepDefault(image, request.name());
         }
         try {
           result = send(image, stored, versions.isEmpty(), progress);
@@ -79,29 +76,6 @@ record RemoteCheckIn(LibraryServices library, ServerAddress server, Path scratch
       }
       work.clear();
       return result;
-    }
-  }
-
-  private boolean recordsStates(List<VersionSummary> versions) throws IOException {
-    if (!versions.isEmpty()) {
-      return versions.getLast().status() != null;
-    }
-    try {
-      library.releases().changeable();
-      return true;
-    } catch (LibraryException e) {
-      DebugLog.ignored("the server cannot hold back a first version", e);
-      return false;
-    }
-  }
-
-  /** Pins it directly if the token allows that, because older servers know no other way. */
-  private void keepDefault(ClientCheckIn image, String name) throws IOException {
-    try {
-      library.setDefault(name, library.image(name).defaultVersion());
-    } catch (NotAllowedException e) {
-      DebugLog.retry("the token cannot set the default version", e);
-      image.keepDefault();
     }
   }
 

@@ -8,13 +8,9 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.Retention;
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.view.VersionDetails;
-import io.intarsia.remote.protocol.Dispatch;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.RemoteDamageException;
@@ -57,7 +53,7 @@ public final class RemoteLibrary implements InvocationHandler {
 
   private RemoteLibrary(ServerAccess access, Timeouts timeouts) {
     this.connections = new Connections(access, timeouts);
-    this.stalls = new StallDetector(connections, false);
+    this.stalls = new StallDetector(connections);
     this.localOperations = new LocalFileOperations(this, damages);
   }
 
@@ -117,33 +113,6 @@ public final class RemoteLibrary implements InvocationHandler {
       }
     }
     Operation operation = Operations.of(method);
-    if (operation == Operation.REMOVE_BUT
-        && arguments[1] instanceof Retention policy
-        && (policy.hourly() > 0 || policy.yearly() > 0 || !policy.otherZones().isEmpty())) {
-      return call(Operation.REMOVE_BUT_V2, arguments);
-    }
-    if (operation != null
-        && (operation.service() == Inspection.class
-            || operation.service() == ReleaseService.class)) {
-      try {
-        return call(operation, arguments);
-      } catch (UnknownOperationException e) {
-        DebugLog.retry("the server is too old for an operation", e);
-        Object older =
-            operation.service() == Inspection.class
-                ? new OlderInspection(proxy())
-                : new OlderReleases(proxy());
-        return Dispatch.call(operation, older, arguments);
-      }
-    }
-    if (operation == Operation.BACKUP_COPIES || operation == Operation.BACKUP_RECORD_COPIES) {
-      try {
-        return call(operation, arguments);
-      } catch (UnknownOperationException e) {
-        DebugLog.retry("the server is too old for an operation", e);
-        return invokeDefault(proxy, method, arguments);
-      }
-    }
     if (operation != null) {
       return arguments.length > 0 && arguments[0] instanceof GivenMachine machine
           ? checkIn(operation, machine, arguments)

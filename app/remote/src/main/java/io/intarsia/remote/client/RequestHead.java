@@ -1,7 +1,7 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Operation;
-import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.Wire;
 import java.nio.charset.StandardCharsets;
 
@@ -20,19 +20,10 @@ final class RequestHead {
     StringBuilder head = new StringBuilder();
     head.append("POST ")
         .append(access.target())
-        .append("/library/")
-        .append(operation.wireName())
+        .append(Compatibility.path(operation))
         .append(" HTTP/1.1\r\nHost: ")
         .append(address.authority())
-        .append(access.proxyHeaders())
-        .append("\r\n" + Protocol.VERSION_HEADER + ": " + Protocol.VERSION)
-        .append("\r\n" + Protocol.WORKING_HEADER + ": 1");
-    if (operation == Operation.SOFTWARE
-        || operation == Operation.QUICK_SOFTWARE
-        || operation == Operation.SEARCH_PACKAGES) {
-      head.append("\r\n" + Protocol.MANAGERS_HEADER + ": ").append(Protocol.managers());
-      head.append("\r\n" + Protocol.ORIGINS_HEADER + ": 1");
-    }
+        .append(access.proxyHeaders());
     if (access.token() != null) {
       head.append("\r\nAuthorization: Bearer ").append(access.token());
     }

@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RoundTrip;
 import io.intarsia.remote.protocol.Wire;
@@ -74,20 +75,11 @@ record ResponseHead(int status, Map<String, String> headers) {
    */
   void requireIntarsia(ServerAddress address) throws LibraryException {
     String protocol = headers.get(Protocol.VERSION_HEADER.toLowerCase(Locale.ROOT));
-    if (protocol != null && !protocol.equals(Protocol.VERSION)) {
-      throw new LibraryException(
-          "the server at "
-              + address
-              + " uses protocol version "
-              + protocol
-              + ", but this client uses version "
-              + Protocol.VERSION
-              + ": upgrade whichever is older");
+    if (protocol != null) {
+      Compatibility.requireServer(protocol, address.toString());
+      return;
     }
-    String type = headers.getOrDefault("content-type", "");
-    boolean isUnknownOperation =
-        status == HttpURLConnection.HTTP_NOT_FOUND && type.contains("html");
-    if ((protocol != null && !isUnknownOperation) || type.contains("json")) {
+    if (headers.getOrDefault("content-type", "").contains("json")) {
       return;
     }
     String location = headers.get("location");
@@ -105,14 +97,6 @@ record ResponseHead(int status, Map<String, String> headers) {
                   + code
                   + "; its timeout may be too short (proxy_read_timeout in nginx)",
               null);
-      case HttpURLConnection
-              .HTTP_NOT_FOUND -> // a server responds to an unknown operation with a web page
-          new UnknownOperationException(
-              "the server at "
-                  + address
-                  + " does not support this operation"
-                  + code
-                  + ": upgrade the server if it is older than this client; otherwise check the URL");
       case HttpURLConnection.HTTP_ENTITY_TOO_LARGE ->
           new LibraryException(
               "a proxy at "
@@ -151,11 +135,6 @@ record ResponseHead(int status, Map<String, String> headers) {
   /** Whether the server understands compressed data messages. */
   boolean acceptsZstd() {
     return Wire.ZSTD.equals(headers.get(Wire.ACCEPTS_HEADER.toLowerCase(Locale.ROOT)));
-  }
-
-  /** Whether the server sends {@link Protocol#WORKING} while a call advances. */
-  boolean sendsHeartbeat() {
-    return headers.containsKey(Protocol.WORKING_HEADER.toLowerCase(Locale.ROOT));
   }
 
   boolean isBusy() {

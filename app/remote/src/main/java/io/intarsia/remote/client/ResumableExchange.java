@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -61,16 +60,6 @@ final class ResumableExchange implements Exchange {
     }
   }
 
-  /** Whether a server supports resumable calls. Probes it if it has not responded yet. */
-  static boolean isSupportedBy(StallDetector stalls) throws IOException {
-    Connections connections = stalls.connections();
-    if (connections.supportsResumableCalls() == null) {
-      Operation any = Operation.CHUNK_SIZE;
-      Retries.whileBusy(() -> new RemoteCall(stalls, any, new Object[0], new HashSet<>()).run());
-    }
-    return Boolean.TRUE.equals(connections.supportsResumableCalls());
-  }
-
   @Override
   public Wire wire() {
     return wire;
@@ -109,11 +98,11 @@ final class ResumableExchange implements Exchange {
 
   /** Does not retry if the server has never responded. */
   private RoundTrip.State withRetries(Retries.Attempt<RoundTrip.State> attempt) throws IOException {
-    if (connections.supportsResumableCalls() == null) {
+    if (!connections.hasAnswered()) {
       try {
         return Objects.requireNonNull(attempt.run());
       } catch (IOException e) {
-        if (connections.supportsResumableCalls() == null) {
+        if (!connections.hasAnswered()) {
           throw e;
         }
       }
@@ -195,8 +184,7 @@ final class ResumableExchange implements Exchange {
         return -1;
       } else {
         if (System.nanoTime() - waitingSince >= stalls.stallTimeout().toNanos()) {
-          stalls.callStalled(); // empty responses show only that the server is running
-          waitingSince = System.nanoTime();
+          throw stalls.callStalled(); // empty responses show only that the server is running
         }
         roundTrip(requestEnded ? RoundTrip.Next.END : RoundTrip.Next.LISTEN);
       }

@@ -2,7 +2,6 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.EditService;
 import io.intarsia.library.LibraryServices;
@@ -12,8 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +22,11 @@ final class ServerParts {
   private static final int CACHE_BYTES = Budget.scaled(24 << 20);
   private static final int BATCH_BYTES = CACHE_BYTES / 6;
 
-  /** As many as the pool keeps connections. */
-  private static final int MAX_SINGLE_REQUESTS = 8;
-
   private final LibraryServices server;
   private final List<String> versions;
   private final boolean areObjects;
   private final RecentlyUsed<Fingerprint, byte[]> cache =
       new RecentlyUsed<>(CACHE_BYTES, bytes -> bytes.length + 128L);
-  private boolean hasBatches = true;
 
   /** The list of the versions' ids may grow. */
   ServerParts(LibraryServices server, List<String> versions, boolean areObjects) {
@@ -72,24 +65,6 @@ final class ServerParts {
 
   /** Returns the first part, and caches the others. */
   private byte[] fetch(List<Fingerprint> names) throws IOException {
-    if (hasBatches) {
-      try {
-        return fetchBatch(names);
-      } catch (UnknownOperationException e) {
-        DebugLog.retry("the server is too old to send batches", e);
-        hasBatches = false;
-      }
-    }
-    try (ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor()) {
-      names.stream()
-          .limit(MAX_SINGLE_REQUESTS)
-          .skip(1)
-          .forEach(name -> requests.execute(() -> prefetch(name)));
-      return fetchOne(names.getFirst());
-    }
-  }
-
-  private byte[] fetchBatch(List<Fingerprint> names) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     server
         .edits()
@@ -124,19 +99,5 @@ final class ServerParts {
     byte[] part = new byte[length];
     reply.get(part);
     return part;
-  }
-
-  private void prefetch(Fingerprint name) {
-    try {
-      cache.put(name, fetchOne(name));
-    } catch (IOException e) {
-      DebugLog.ignored("cannot read ahead", e); // a read of this part will report the error
-    }
-  }
-
-  private byte[] fetchOne(Fingerprint name) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    server.edits().sendPart(List.copyOf(versions), name.toHex(), areObjects, out);
-    return out.toByteArray();
   }
 }

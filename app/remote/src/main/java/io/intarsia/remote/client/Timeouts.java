@@ -7,10 +7,10 @@ import java.time.Duration;
  *
  * @param silence for any byte on a connection whose peer responds regularly
  * @param stall for a message of a call, or for the first SSH login
- * @param probe for a repeated SSH login, or for a probe of the server
+ * @param relogin for a repeated SSH login
  * @param outage for a working connection after one has failed
  */
-record Timeouts(Duration silence, Duration stall, Duration probe, Duration outage) {
+record Timeouts(Duration silence, Duration stall, Duration relogin, Duration outage) {
   static final Timeouts DEFAULT =
       new Timeouts(
           Duration.ofMinutes(2),

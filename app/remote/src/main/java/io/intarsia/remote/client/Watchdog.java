@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +35,10 @@ final class Watchdog implements AutoCloseable {
   private volatile Limit limit;
   private volatile @Nullable IOException timeoutError;
 
-  /** What to do after a timeout. */
-  @FunctionalInterface
-  interface Expiry {
-    /** Returns to wait for another timeout, or throws the error for the blocked operation. */
-    void handle() throws IOException;
-  }
-
-  record Limit(Duration timeout, Expiry expiry) {}
+  /**
+   * @param error creates the error for the blocked operation
+   */
+  record Limit(Duration timeout, Supplier<IOException> error) {}
 
   @FunctionalInterface
   interface Blocking {
@@ -72,7 +69,6 @@ final class Watchdog implements AutoCloseable {
         silentChecks = blocked.get() > 0 && position == seen ? silentChecks + 1 : 0;
         seen = position;
         if (silentChecks == CHECKS_PER_TIMEOUT) {
-          silentChecks = 0;
           expire();
         }
       }
@@ -86,14 +82,11 @@ final class Watchdog implements AutoCloseable {
   }
 
   private void expire() throws IOException {
-    try {
-      limit.expiry.handle();
-    } catch (IOException e) {
-      DebugLog.event("a call timed out: {}", e);
-      timeoutError = e;
-      close();
-      abort.close();
-    }
+    IOException error = limit.error.get();
+    DebugLog.event("a call timed out: {}", error);
+    timeoutError = error;
+    close();
+    abort.close();
   }
 
   /** Runs an operation on the connection. */

@@ -109,7 +109,7 @@ public final class Dispatch {
       case RENAME -> library().rename(arg(), arg());
       case REMOVE -> result = library().remove(arg(), booleanArg());
       case REMOVE_BUT_LAST -> result = library().removeAllButLast(arg(), intArg(), booleanArg());
-      case REMOVE_BUT, REMOVE_BUT_V2 -> result = library().removeAllBut(arg(), arg(), booleanArg());
+      case REMOVE_BUT -> result = library().removeAllBut(arg(), arg(), booleanArg());
       case GC_WITHOUT -> result = library().gcWithout(arg(), arg(), arg());
       case LOCK -> library().setLocked(arg(), booleanArg());
       case LOCK_BY -> library().lock(arg(), arg(), booleanArg());
@@ -177,7 +177,6 @@ public final class Dispatch {
       case UNBOOTABLE -> result = inspection().unbootable(arg());
       case CLOUD_VERSIONS -> result = inspection().cloudVersions(arg());
       case EDIT_BEGIN -> edits().requireCheckIn(arg());
-      case EDIT_PART -> edits().sendPart(arg(), arg(), booleanArg(), arg());
       case EDIT_PARTS -> edits().sendParts(arg(), arg(), booleanArg(), intArg(), arg());
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
       case RELEASE_IMAGES -> result = releases().changeable();

@@ -69,11 +69,6 @@ public enum Operation {
   REMOVE(Library.class),
   REMOVE_BUT_LAST(Library.class),
   REMOVE_BUT(Library.class),
-  /**
-   * {@link #REMOVE_BUT} for a policy with hourly or yearly rules, or with several time zones. An
-   * older server would ignore those and remove what they keep, but it refuses this name.
-   */
-  REMOVE_BUT_V2(Library.class),
   GC_WITHOUT(Library.class),
   LOCK(Library.class),
   LOCK_BY(Library.class),
@@ -145,7 +140,7 @@ public enum Operation {
   CLOUD_VERSIONS(Inspection.class),
   UNBOOTABLE(Inspection.class),
   EDIT_BEGIN(EditService.class),
-  EDIT_PART(EditService.class),
+
   EDIT_PARTS(EditService.class),
   EDIT_FINISH(EditService.class),
   RELEASE_IMAGES(ReleaseService.class),

@@ -42,6 +42,10 @@ final class RecordShape {
       out.writeName(component.getName());
       Values.write(out, component(component, value));
     }
+    String flag = Compatibility.flag(value.getClass());
+    if (flag != null) {
+      out.writeBooleanProperty(flag, true);
+    }
     out.writeEndObject();
   }
 

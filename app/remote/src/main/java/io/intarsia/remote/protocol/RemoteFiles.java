@@ -18,31 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the files that the peer offers ({@link OfferedFiles}). Thread-safe. */
 public final class RemoteFiles {
-  private static final int MAX_PIPELINED_READS = 8;
+  /** How much is requested before the first reply is read. */
+  private static final int BATCH_BYTES = 8 * Wire.MAX_DATA;
 
   private final Wire wire;
 
-  /** How much is requested before the first reply is read. */
-  private final int batchBytes;
-
   public RemoteFiles(Wire wire) {
-    this(wire, false);
-  }
-
-  /**
-   * The files of a server, which streams its replies and so can answer several requests at once.
-   */
-  public static RemoteFiles ofServer(Wire wire) {
-    return new RemoteFiles(wire, true);
-  }
-
-  /**
-   * @param isPipelined whether a long read sends several requests at once. A client of 0.6.0 or
-   *     earlier would put all replies into one HTTP request, which a proxy may find too large.
-   */
-  RemoteFiles(Wire wire, boolean isPipelined) {
     this.wire = wire;
-    this.batchBytes = (isPipelined ? MAX_PIPELINED_READS : 1) * Wire.MAX_DATA;
   }
 
   /** The image that the peer offers in its next message. */
@@ -181,9 +163,9 @@ public final class RemoteFiles {
         Arrays.fill(target, targetOffset, targetOffset + length, (byte) 0);
         return;
       }
-      for (int at = 0; at < length; at += batchBytes) {
+      for (int at = 0; at < length; at += BATCH_BYTES) {
         readBatch(
-            file.id(), offset + at, target, targetOffset + at, Math.min(batchBytes, length - at));
+            file.id(), offset + at, target, targetOffset + at, Math.min(BATCH_BYTES, length - at));
       }
     }
 

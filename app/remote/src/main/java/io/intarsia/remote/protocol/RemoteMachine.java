@@ -25,27 +25,19 @@ public final class RemoteMachine {
   /** Where the next part of the file begins. */
   private long position;
 
-  private RemoteMachine(ByteSource file, boolean isPipelined) {
+  private RemoteMachine(ByteSource file) {
     this.file = file;
-    this.bytes =
-        isPipelined
-            ? BlockReadAhead.inBatches(file.size(), this::fetch)
-            : new BlockReadAhead(file.size(), this::fetch);
+    this.bytes = BlockReadAhead.inBatches(file.size(), this::fetch);
   }
 
-  /**
-   * The machine that the peer offers in its next messages.
-   *
-   * @param isPipelined whether the peer accepts several read requests at once
-   */
-  public static GivenMachine of(Wire wire, boolean isPipelined) throws IOException {
+  /** The machine that the peer offers in its next messages. */
+  public static GivenMachine of(Wire wire) throws IOException {
     if (!SentMachine.MESSAGE.equals(wire.next())
         || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
       throw new MalformedMessageException("protocol error: missing VM description");
     }
     sent.requireBounds();
-    return new RemoteMachine(new RemoteFiles(wire, isPipelined).disk(() -> {}), isPipelined)
-        .machine(sent);
+    return new RemoteMachine(new RemoteFiles(wire).disk(() -> {})).machine(sent);
   }
 
   /** Waits for the reply, because no request may be pending when the call ends. */

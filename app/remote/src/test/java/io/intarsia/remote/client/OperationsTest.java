@@ -1,6 +1,5 @@
 package io.intarsia.remote.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Library;
@@ -13,7 +12,6 @@ import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -26,7 +24,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -113,16 +110,6 @@ class OperationsTest {
       }
     }
     assertThat(unclassified).as("add them to Operation and Dispatch, or here").isEmpty();
-  }
-
-  @Test
-  void releasedOperationsKeepTheirNamesAndMethods() throws IOException {
-    try (var in = OperationsTest.class.getResourceAsStream("released-operations-f07e40c0.txt")) {
-      String released = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
-      assertThat(Operations.all())
-          .map(each -> each.wireName() + " " + signature(each.method()))
-          .containsAll(released.lines().toList());
-    }
   }
 
   private static String signature(Method method) {

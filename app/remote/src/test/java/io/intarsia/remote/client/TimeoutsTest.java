@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TimeoutsTest {
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final Duration LONG = Duration.ofMinutes(10);
-  private static final String CURRENT = "Intarsia-Working: 1\r\n";
+
   private static final String RESULT = "{\"result\":4096}\n";
 
   private final Queue<AutoCloseable> open = new ConcurrentLinkedQueue<>();
@@ -100,7 +99,7 @@ class TimeoutsTest {
   private static void respond(SocketChannel client, String headers, String body)
       throws IOException {
     String response =
-        "HTTP/1.1 200 OK\r\nIntarsia-Protocol: 1\r\nConnection: close\r\n%sContent-Length: %d\r\n\r\n%s"
+        "HTTP/1.1 200 OK\r\nIntarsia-Protocol: 2\r\nConnection: close\r\n%sContent-Length: %d\r\n\r\n%s"
             .formatted(headers, body.length(), body);
     client.write(ByteBuffer.wrap(response.getBytes(StandardCharsets.US_ASCII)));
   }
@@ -149,40 +148,15 @@ class TimeoutsTest {
 
   @Test
   void emptyResponsesDoNotCountAsProgress() throws Exception {
-    Script hungDisk = (_, client) -> respond(client, CURRENT + "Intarsia-Turn: OPEN\r\n", "");
+    Script hungDisk = (_, client) -> respond(client, "Intarsia-Turn: OPEN\r\n", "");
     Library library = connect(http(hungDisk), new Timeouts(LONG, SHORT, LONG, LONG));
 
     assertThatThrownBy(library::chunkSize).hasMessageContaining("has made no progress");
   }
 
   @Test
-  void waitsForAnOlderServerWhileItAnswersProbes() throws Exception {
-    CountDownLatch probes = new CountDownLatch(3);
-    Script slow =
-        (request, client) -> {
-          if (request.contains("transfer-missing")) {
-            respond(client, "", "{\"result\":\"\"}\n");
-            probes.countDown();
-          } else {
-            probes.await();
-            respond(client, "", "{\"working\":null}\n" + RESULT);
-          }
-        };
-
-    assertThat(connect(unix(slow), new Timeouts(LONG, SHORT, LONG, LONG)).chunkSize())
-        .isEqualTo(4096);
-  }
-
-  @Test
-  void timesOutOnACurrentServerThatOnlyAnswersProbes() throws Exception {
-    Script stuck =
-        (request, client) -> {
-          if (request.contains("transfer-missing")) {
-            respond(client, CURRENT, "{\"result\":\"\"}\n");
-          }
-        };
-    Library library = connect(unix(stuck), new Timeouts(LONG, SHORT, LONG, LONG));
-
+  void callOnASilentSocketTimesOut() throws Exception {
+    Library library = connect(unix((_, _) -> {}), new Timeouts(LONG, SHORT, LONG, LONG));
     assertThatThrownBy(library::chunkSize).hasMessageContaining("has made no progress");
   }
 

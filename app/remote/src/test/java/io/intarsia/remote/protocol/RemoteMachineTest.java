@@ -35,7 +35,7 @@ class RemoteMachineTest {
     client.flush();
     InputStream received = new ByteArrayInputStream(sent.toByteArray());
     assertThatThrownBy(() ->
-            RemoteMachine.of(new Wire(received, OutputStream.nullOutputStream(), 1 << 20), false))
+            RemoteMachine.of(new Wire(received, OutputStream.nullOutputStream(), 1 << 20)))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining(message);
   }

@@ -3,8 +3,6 @@ package io.intarsia.server.remote;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.CommandRuns;
 import io.intarsia.library.LocalServices;
-import io.intarsia.packages.InstalledPackage;
-import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.remote.protocol.CallWarnings;
 import io.intarsia.remote.protocol.Dispatch;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -30,14 +28,13 @@ final class Call {
   private final Operation operation;
   private final Wire wire;
   private final Heartbeat heartbeat;
-  private final KnownManagers managers;
+
   private final CallOutput sending;
 
   /**
    * @param heartbeat is closed before the result is sent
    */
-  Call(Operation operation, Wire wire, Heartbeat heartbeat, KnownManagers managers) {
-    this.managers = managers;
+  Call(Operation operation, Wire wire, Heartbeat heartbeat) {
     this.heartbeat = heartbeat;
     this.operation = operation;
     this.wire = wire;
@@ -90,7 +87,7 @@ final class Call {
             case INPUT -> new SentData(wire);
             case VISITOR -> visitor((Class<?>) parameter.type());
             case IMAGE -> new RemoteFiles(wire).image();
-            case MACHINE -> RemoteMachine.of(wire, operation == Operation.EDIT_FINISH);
+            case MACHINE -> RemoteMachine.of(wire);
           };
       if (arguments[i] == null && !parameter.mayBeNull()) {
         throw new MalformedMessageException("protocol error: missing argument " + (i + 1));
@@ -107,9 +104,7 @@ final class Call {
         type.getClassLoader(),
         new Class<?>[] {type},
         (_, _, items) -> {
-          if (!(items[items.length - 1] instanceof InstalledPackage each) || managers.knows(each)) {
-            sending.item(Arrays.asList(items));
-          }
+          sending.item(Arrays.asList(items));
           return null;
         });
   }
@@ -124,7 +119,6 @@ final class Call {
           arguments[0] instanceof Boolean isDryRun && isDryRun
               ? work.run()
               : CommandRuns.record(library, "gc", "", work);
-      case SOFTWARE, QUICK_SOFTWARE -> managers.filter((InstalledSoftware) work.run());
       case VERIFY -> CommandRuns.record(library, "verify", "", work);
       case VERIFY_VERSION ->
           CommandRuns.record(library, "verify", String.valueOf(arguments[0]), work);

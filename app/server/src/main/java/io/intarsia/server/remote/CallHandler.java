@@ -5,6 +5,7 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
@@ -14,6 +15,7 @@ import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.Protocol;
@@ -38,11 +40,11 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Handles {@code POST /library/OPERATION}: remote calls of {@link Operations}. Clients on a Unix
- * socket, and those without resumable calls, use one full-duplex request for each call.
+ * Handles {@code POST /library/...}: remote calls of {@link Operations}. Clients on a Unix socket
+ * use one full-duplex request for each call.
  */
 public final class CallHandler extends Handler.Abstract implements AutoCloseable {
-  private static final String PREFIX = "/library/";
+
   static final long MAX_MESSAGE = 1 << 20;
   private static final int KEEPALIVE_IDLE_SECONDS = 300;
 
@@ -63,15 +65,20 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = Request.getPathInContext(request);
-    if (!path.startsWith(PREFIX) || !request.getMethod().equals("POST")) {
+    if (!path.startsWith(Compatibility.PREFIX) || !request.getMethod().equals("POST")) {
       return false;
     }
-    response.getHeaders().put(Protocol.VERSION_HEADER, Protocol.VERSION);
+    response.getHeaders().put(Protocol.VERSION_HEADER, Compatibility.responseVersion(path));
     response.getHeaders().put(Wire.ACCEPTS_HEADER, Wire.ZSTD);
-    response.getHeaders().put(Protocol.WORKING_HEADER, 1);
-    Operation operation = Operations.named(path.substring(PREFIX.length()));
-    if (operation == null) {
-      return false;
+    response.getHeaders().put(Compatibility.WORKING_HEADER, 1);
+    Operation operation;
+    try {
+      operation = Compatibility.accept(path, request.getHeaders()::contains);
+    } catch (LibraryException e) {
+      new ResponseBody(response).fail(gate.failure(request, e));
+      awaitEnd(Content.Source.asInputStream(request));
+      callback.succeeded();
+      return true;
     }
     if (request.getHeaders().contains(RoundTrip.HEADER)) {
       try {
@@ -97,7 +104,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     wire.compressWhen(() -> acceptsZstd);
     answer.sentBy(wire);
     try (Heartbeat heartbeat = new Heartbeat()) {
-      if (wantsHeartbeat(request, operation)) {
+      if (wantsHeartbeat(operation)) {
         heartbeat.start(wire, Heartbeat.INTERVAL);
       }
       gate.enter(
@@ -107,9 +114,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
             if (operation.opensDisk()) {
               keepOpen(client);
             }
-            run(
-                new Call(operation, wire, heartbeat, KnownManagers.of(request.getHeaders())),
-                library);
+            run(new Call(operation, wire, heartbeat), library);
           });
     } catch (IOException | RuntimeException | Error e) {
       if (operation.opensDisk() && e instanceof EofException) {
@@ -129,9 +134,9 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     return true;
   }
 
-  /** Older clients would reject the message, and the reader of a disk expects only replies. */
-  static boolean wantsHeartbeat(Request request, Operation operation) {
-    return request.getHeaders().contains(Protocol.WORKING_HEADER) && !operation.opensDisk();
+  /** The reader of a disk expects only replies. */
+  static boolean wantsHeartbeat(Operation operation) {
+    return !operation.opensDisk();
   }
 
   /** An idle VM's disk stays open for weeks. TCP keepalive detects a dead client. */

@@ -33,8 +33,6 @@ final class ResumableCallHandler implements AutoCloseable {
         Objects.requireNonNull(RoundTrip.parse(request.getHeaders().get(RoundTrip.HEADER)));
     Principal user = gate.user(request);
     String what = request.getMethod() + " " + request.getHttpURI().getPath();
-    boolean sendsHeartbeat = CallHandler.wantsHeartbeat(request, operation);
-    KnownManagers managers = KnownManagers.of(request.getHeaders());
     boolean acceptsZstd = request.getHeaders().contains(Wire.ACCEPTS_HEADER, Wire.ZSTD);
     ResumableCall call =
         calls.find(
@@ -44,15 +42,7 @@ final class ResumableCallHandler implements AutoCloseable {
             created ->
                 Thread.ofVirtual()
                     .name(what)
-                    .start(() ->
-                        work(
-                            created,
-                            operation,
-                            user,
-                            what,
-                            sendsHeartbeat,
-                            acceptsZstd,
-                            managers)));
+                    .start(() -> work(created, operation, user, what, acceptsZstd)));
     ResumableCall.Reply reply =
         (state, status, length) -> {
           response.setStatus(status);
@@ -85,25 +75,19 @@ final class ResumableCallHandler implements AutoCloseable {
   }
 
   private void work(
-      ResumableCall call,
-      Operation operation,
-      Principal user,
-      String what,
-      boolean sendsHeartbeat,
-      boolean acceptsZstd,
-      KnownManagers managers) {
+      ResumableCall call, Operation operation, Principal user, String what, boolean acceptsZstd) {
     Wire wire = new Wire(call.input(), call.output(), CallHandler.MAX_MESSAGE);
     wire.compressWhen(() -> acceptsZstd);
     Failure failure = null;
     int status = HttpStatus.OK_200;
     try (Heartbeat heartbeat = new Heartbeat()) {
-      if (sendsHeartbeat) {
+      if (CallHandler.wantsHeartbeat(operation)) {
         heartbeat.start(wire, Heartbeat.INTERVAL);
       }
       gate.enter(
           user,
           operation.isLong(),
-          (library, _) -> CallHandler.run(new Call(operation, wire, heartbeat, managers), library));
+          (library, _) -> CallHandler.run(new Call(operation, wire, heartbeat), library));
     } catch (IOException | RuntimeException | Error e) {
       failure = gate.failure(what, e);
       status = wire.isUsed() ? status : failure.kind().status();

@@ -16,7 +16,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.util.List;
-import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
 
 class CallTest {
@@ -60,7 +59,7 @@ class CallTest {
                 (_, method, _) -> method.getName().equals("openDisk") ? disk : List.of());
 
     try (Heartbeat heartbeat = new Heartbeat()) {
-      Call call = new Call(Operation.DISK, wire, heartbeat, KnownManagers.of(HttpFields.EMPTY));
+      Call call = new Call(Operation.DISK, wire, heartbeat);
       assertThatThrownBy(() -> call.run(library, library)).hasMessage("Stream closed");
     }
 

@@ -192,7 +192,7 @@ class LoginsTest {
       assertThat(browser.postFrom(elsewhere, "/login", form).statusCode()).isEqualTo(403);
       browser.post("/login", form);
       assertThat(browser.post("/api/tokens", "").statusCode()).isEqualTo(200);
-      for (String path : new String[] {"/api/tokens", "/library/list", "/logout"}) {
+      for (String path : new String[] {"/api/tokens", "/library/v2/list", "/logout"}) {
         assertThat(browser.postFrom(elsewhere, path, "").statusCode()).as(path).isEqualTo(403);
       }
       assertThat(browser.open("/api/images").statusCode()).isEqualTo(200);

@@ -16,8 +16,12 @@ public record NodeRows(Database database) {
   private static final String HAS_OVERLAYS =
       "exists (select from intarsia_overlay where host = n.id)";
 
-  /** Release 0.6.0 renews only the version of a stopped node. */
-  private static final String IS_STOPPED = "(state = 'stopped' and version = '')";
+  private static final String IS_STOPPED = "state = 'stopped'";
+
+  /** Releases before 0.8.0 have the same peer protocol version, but report no record format. */
+  private static final String PEER_VERSION =
+      "case when version = '' or record_version_until >= until then version else '%s' end"
+          .formatted(Row.OUTDATED);
 
   private static final String RENEW =
       """
@@ -40,10 +44,10 @@ public record NodeRows(Database database) {
       select id, kind, address,
         case when %1$s then 'stopped' when until < now() then 'gone'
           when unreachable then 'unreachable' else 'active' end state,
-        version, cache_bytes, until - %3$s beat
+        %4$s as version, cache_bytes, until - %3$s beat
       from intarsia_node n where %2$s or not %1$s order by kind, address, id
       """
-          .formatted(IS_STOPPED, HAS_OVERLAYS, Leases.VALID);
+          .formatted(IS_STOPPED, HAS_OVERLAYS, Leases.VALID, PEER_VERSION);
 
   /** Reports that ended long before a node's heartbeats are not that node's. */
   private static final String WITH_WRITES =
@@ -85,6 +89,16 @@ public record NodeRows(Database database) {
 
     /** Its lease has expired. */
     public static final String GONE = "gone";
+
+    /** The version of a node that is too old to be a peer. */
+    static final String OUTDATED = "0";
+
+    /** Why this node is neither read from nor sent messages; null unless it is too old. */
+    public @Nullable String refusal() {
+      return version.equals(OUTDATED)
+          ? "the node %s runs a release before 0.8.0; upgrade it".formatted(address)
+          : null;
+    }
 
     /** Whether it accepts requests from other nodes. */
     public boolean servesNodes() {

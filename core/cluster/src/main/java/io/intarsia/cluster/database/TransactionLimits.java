@@ -29,8 +29,8 @@ final class TransactionLimits {
 
   /**
    * Ends the store's writing transactions whose clients have been silent for an SQL interval. The
-   * idle timeout misses those of release 0.6.0, and clients that die in the middle of a statement.
-   * Other applications, such as psql, are left alone.
+   * idle timeout misses clients that die in the middle of a statement. Other applications, such as
+   * psql, are left alone.
    */
   static void endAbandoned(Connection connection, String silence) throws SQLException {
     Statements.query(

@@ -71,11 +71,6 @@ final class FilterExchange {
     }
   }
 
-  /** Whether a neighbour has sent a filter of release 0.7.0 or earlier. */
-  boolean hasOldNeighbour() {
-    return generations.values().stream().anyMatch(number -> number < 0);
-  }
-
   /** Polls all neighbours, which send their filters only if they have changed. */
   void ask(PeerClient client) {
     List<String> chosen = peers.neighbours();

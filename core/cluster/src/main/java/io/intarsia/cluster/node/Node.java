@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -69,6 +70,7 @@ public final class Node implements AutoCloseable {
   private final PeriodicTasks tasks = new PeriodicTasks();
   private final DirectoryCheck directory;
   private final Consumer<String> warnings;
+  private final Set<String> refusals = ConcurrentHashMap.newKeySet();
   private volatile Supplier<StoreNode.@Nullable Commits> commits = () -> null;
   private volatile @Nullable KeptData kept;
   private volatile @Nullable IoFunction<byte[], byte[]> messages;
@@ -102,15 +104,11 @@ public final class Node implements AutoCloseable {
     this.fetch = new PeerFetch(peers, parts.bucket(), () -> tasks.soon("filters"));
     this.filters = new FilterExchange(peers, fetch, localFilter, sizing);
     this.forPeers =
-        parts
-            .downloads()
-            .from(new NodeSource(parts.cache(), localFilter, filters, fetch, true, _ -> {}));
+        parts.downloads().from(new NodeSource(parts.cache(), localFilter, fetch, true, _ -> {}));
     Downloads downloads =
         parts
             .downloads()
-            .from(
-                new NodeSource(
-                    parts.cache(), localFilter, filters, fetch, false, cacheBytes::addAndGet));
+            .from(new NodeSource(parts.cache(), localFilter, fetch, false, cacheBytes::addAndGet));
     NodeCoordination coordination = new NodeCoordination(cluster.coordination(), reachability);
     PeerCalls calls =
         new PeerCalls(() -> reachability.read(rows::list, mirror::nodes), this::secret);
@@ -324,6 +322,13 @@ public final class Node implements AutoCloseable {
     Map<String, String> addresses = new HashMap<>();
     Set<String> unhealthy = new HashSet<>();
     for (NodeRows.Row node : mirror.nodes()) {
+      String refusal = node.refusal();
+      if (refusal != null
+          && node.id() != id
+          && node.state().equals(NodeRows.Row.ACTIVE)
+          && refusals.add(refusal)) {
+        warnings.accept(refusal);
+      }
       if (node.id() != id && node.servesNodes() && node.version().equals(VERSION)) {
         String name = NodeId.name(node.id());
         addresses.put(name, node.address());

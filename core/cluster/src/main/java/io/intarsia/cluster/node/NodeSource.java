@@ -10,12 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Where a node gets what its cache lacks, for its own disks or for a peer. Thread-safe. */
 record NodeSource(
-    RangeCache cache,
-    LocalFilter localFilter,
-    FilterExchange filters,
-    PeerFetch fetch,
-    boolean forPeer,
-    LongConsumer hits)
+    RangeCache cache, LocalFilter localFilter, PeerFetch fetch, boolean forPeer, LongConsumer hits)
     implements DownloadSource {
   @Override
   public byte[] read(String object, long position, int length) throws IOException {
@@ -40,10 +35,7 @@ record NodeSource(
     if (forPeer) {
       return RequestSizes.EXACT;
     }
-    if (!fetch.hasPeers()) {
-      return RequestSizes.SINGLE_NODE;
-    }
-    return filters.hasOldNeighbour() ? RequestSizes.OLD_PEERS : RequestSizes.PEERS;
+    return fetch.hasPeers() ? RequestSizes.PEERS : RequestSizes.SINGLE_NODE;
   }
 
   @Override

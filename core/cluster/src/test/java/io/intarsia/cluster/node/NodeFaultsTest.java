@@ -1,5 +1,7 @@
 package io.intarsia.cluster.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +14,7 @@ import io.intarsia.cluster.GatedDriver;
 import io.intarsia.cluster.TestBucket;
 import io.intarsia.cluster.TestDatabase;
 import io.intarsia.cluster.database.NodeRows;
+import io.intarsia.cluster.peer.net.PeerCalls;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -27,6 +30,7 @@ import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.range.ObjectRange;
 import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.NodeCalls;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +38,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,6 +228,34 @@ class NodeFaultsTest {
         .map(StoreNode::state)
         .findFirst()
         .orElse("");
+  }
+
+  @Test
+  void refusesANodeThatIsTooOld() throws Exception {
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    try (ClusterLocation location = new ClusterLocation(settings("writer"));
+        Node node = new Node(settings("upgraded"), warnings::add)) {
+      NodeRows rows = new NodeRows(location.parts().database());
+      rows.renew(
+          new NodeRows.Row(8, NodeRows.Row.NODE, "127.0.0.1:1", NodeRows.Row.ACTIVE, "1", 0));
+      try {
+        try (Connection connection = DriverManager.getConnection(database, "intarsia", "");
+            Statement sql = connection.createStatement()) {
+          sql.execute("update intarsia_node set record_version_until = null where id = 8");
+        }
+        node.join(null);
+        node.beat();
+
+        String refusal = "the node 127.0.0.1:1 runs a release before 0.8.0; upgrade it";
+        assertThat(warnings).containsOnlyOnce(refusal);
+        PeerCalls calls = new PeerCalls(rows::list, () -> new byte[32]);
+        assertThatThrownBy(() -> calls.call("8", new byte[0], Duration.ofSeconds(1)))
+            .isInstanceOf(NodeCalls.NoNodeException.class)
+            .hasMessage(refusal);
+      } finally {
+        rows.remove(8);
+      }
+    }
   }
 
   /** Other nodes learn of the failure long before the node's row expires. */

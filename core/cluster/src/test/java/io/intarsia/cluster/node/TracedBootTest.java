@@ -7,8 +7,6 @@ import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.TestBucket;
 import io.intarsia.cluster.TestDatabase;
-import io.intarsia.cluster.database.NodeRows;
-import io.intarsia.cluster.peer.net.PeerServer;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.boot.BootTrace;
@@ -18,7 +16,6 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
-import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -183,46 +179,5 @@ class TracedBootTest {
       bucket.close();
     }
     boot(second);
-  }
-
-  @Test
-  void fetchesWholeSlicesWhileAnOldPeerMayNeedThem() throws Exception {
-    try (ClusterLocation location = new ClusterLocation(settings("writer"))) {
-      NodeRows rows = new NodeRows(location.parts().database());
-      byte[] secret = rows.agreement().secret();
-      try (PeerServer old = new PeerServer(LOOPBACK, () -> secret, new EmptyOldNode())) {
-        String address = Node.text(LOOPBACK.getHostString(), old.port());
-        rows.renew(new NodeRows.Row(7, NodeRows.Row.NODE, address, NodeRows.Row.ACTIVE, "1", 0));
-        Node node = join();
-        prefetch(node);
-        assertThat(node.traffic().store()).isGreaterThanOrEqualTo(DISK_BYTES);
-      }
-    }
-  }
-
-  /** Numbers its filter as release 0.7.0 does. */
-  private static final class EmptyOldNode implements PeerServer.Holdings {
-    @Override
-    public PeerServer.Filter filter() {
-      return new PeerServer.Filter(1L << 63, new byte[0]);
-    }
-
-    @Override
-    public byte @Nullable [] get(ObjectRange range, boolean fetches) {
-      return null;
-    }
-
-    @Override
-    public void gives(ObjectRange range, String asker) {}
-
-    @Override
-    public List<String> receivers(ObjectRange range) {
-      return List.of();
-    }
-
-    @Override
-    public boolean reaches(String peer) {
-      return true;
-    }
   }
 }

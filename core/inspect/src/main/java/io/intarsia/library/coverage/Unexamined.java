@@ -3,7 +3,6 @@ package io.intarsia.library.coverage;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a version whose files are missing or uncertain.
@@ -12,14 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param partition the partition, volume, disk or mount point; empty for a package database
  * @param message a complete clause that names the part and gives the reason
  * @param isUnread whether it is a part of a disk, and none of its files are known
- * @param kind null if a server of release 0.5.0 or earlier has sent it
  */
 public record Unexamined(
-    ImageReference version,
-    String partition,
-    String message,
-    boolean isUnread,
-    @Nullable Kind kind) {
+    ImageReference version, String partition, String message, boolean isUnread, Kind kind) {
 
   public static Unexamined of(ImageReference version, UnreadPlace place) {
     return new Unexamined(version, place.name(), place.message(), place.isUnread(), place.kind());
@@ -32,7 +26,7 @@ public record Unexamined(
 
   /** Whether it is a mount that was not followed. */
   public boolean isMount() {
-    return kind == null ? partition.startsWith("/") : kind == Kind.MOUNT;
+    return kind == Kind.MOUNT;
   }
 
   /** Whether it already tells of a listed directory's mount problem, which need not be repeated. */

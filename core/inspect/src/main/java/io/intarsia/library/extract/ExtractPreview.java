@@ -10,11 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the mounts and files that will be missing
  * @param refusal why the archive must not be offered as a download; null if it may be
  */
-public record ExtractPreview(long archiveBytes, List<String> warnings, @Nullable String refusal) {
-  /** Stands in for the answer of a server up to 0.6.0. */
-  public static final ExtractPreview UNKNOWN = new ExtractPreview(-1, List.of(), null);
-
-  public boolean isKnown() {
-    return archiveBytes >= 0;
-  }
-}
+public record ExtractPreview(long archiveBytes, List<String> warnings, @Nullable String refusal) {}

@@ -30,7 +30,7 @@ import java.util.List;
  *          'L' path entry   a hard link to the file sent under that path
  *          'X'         files may be missing in this directory
  *          'E'         the end
- *          'M' path reason failure   a {@link MountNote}; after 'E', where older clients stop
+ *          'M' path reason failure   a {@link MountNote}; after 'E'
  * data     pieces: length > 0 and bytes, or -1 and a hole's length; 0 at the end, -2 for damage
  * </pre>
  */

@@ -219,10 +219,10 @@ class PushTest {
   }
 
   private void assertReplicated() throws IOException {
-    List<MirroredImage> source = from.transfer().images();
-    List<MirroredImage> destination = to.transfer().images();
-    assertThat(destination.stream().map(MirroredImage::withoutVersions))
-        .isEqualTo(source.stream().map(MirroredImage::withoutVersions).toList());
+    List<ReplicatedImage> source = from.transfer().images();
+    List<ReplicatedImage> destination = to.transfer().images();
+    assertThat(destination.stream().map(ReplicatedImage::withoutVersions))
+        .isEqualTo(source.stream().map(ReplicatedImage::withoutVersions).toList());
     for (int i = 0; i < source.size(); i++) {
       assertThat(destination.get(i).versions())
           .usingRecursiveFieldByFieldElementComparatorIgnoringFields("order")

@@ -36,8 +36,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores may disagree on whether they know a file's SHA-256, and a sender's may be wrong. */
 class PushedHashesTest {
@@ -103,22 +101,14 @@ class PushedHashesTest {
   }
 
   @Test
-  void acceptsTheDeltaOfAnOldClient() throws IOException {
-    pushFirstVersion(NO_HASH);
-    push(oldSender(original, false), 2, user);
-    assertSecondVersion();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void pullsFromAStoreThatLacksTheHashes(boolean isOld) throws IOException {
+  void pullsFromAStoreThatLacksTheHashes() throws IOException {
     pushFirstVersion(NO_HASH);
     Stores.push(original, "web@2", user);
     try (Library third = Libraries.create(directory.resolve("third"), 1 << 16)) {
       Stores.push(original, "web@1", third);
-      assertThatThrownBy(() -> push(oldSender(user, false), 2, third))
-          .hasMessageContaining("upgrade Intarsia");
-      push(isOld ? oldSender(user, true) : user.transfer(), 2, third);
+      assertThatThrownBy(() -> push(inexactSender(user), 2, third))
+          .hasMessageContaining("upgrade this client");
+      push(user.transfer(), 2, third);
       Stores.assertStored(third, "web@2", disks.resolve("v2"));
     }
   }
@@ -178,20 +168,12 @@ class PushedHashesTest {
     return object.withAttributes(hash);
   }
 
-  /**
-   * Uses contents as delta bases, as 0.6.0 does.
-   *
-   * @param isClientNew false to have those bases relayed unchanged
-   */
-  private Transfer oldSender(Library library, boolean isClientNew) {
+  /** Uses contents as delta bases, although their attributes may differ between stores. */
+  private Transfer inexactSender(Library library) {
     Transfer real = library.transfer();
     InvocationHandler handler =
         (_, method, arguments) ->
             switch (method.getName()) {
-              case "offer" -> {
-                Offer offer = real.offer((ImageReference) arguments[0]);
-                yield new Offer(offer.version(), offer.similar(), !isClientNew);
-              }
               case "needed" -> {
                 List<String> common =
                     ((List<?>) arguments[1]).stream().map(String::valueOf).toList();

@@ -88,9 +88,7 @@ record PushedCopies(Workspace workspace) {
     return entries;
   }
 
-  /**
-   * Adds a reported copy to the destination's list, if it has one. Older clients report no lists.
-   */
+  /** Adds a reported copy to the destination's list, if it has one. */
   void add(long imageId, BackupCheck copy) throws IOException {
     for (Entry entry : new BackupFiles(workspace).readIfIntact(LIST, file(imageId))) {
       if (entry.imageId == imageId && entry.destination.equals(copy.detail())) {

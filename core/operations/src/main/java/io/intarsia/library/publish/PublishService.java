@@ -29,7 +29,7 @@ public interface PublishService {
    * @param name the image name, or the secret
    * @param sha256 of the first disk's qcow2 file
    * @param original the suffix of a kept file's name
-   * @param disks the SHA-256 of each disk's qcow2 file; older servers send none
+   * @param disks the SHA-256 of each disk's qcow2 file
    */
   record Published(
       Publication publication,
@@ -40,7 +40,7 @@ public interface PublishService {
       @Nullable String original,
       List<String> disks) {
     public Published {
-      disks = disks.isEmpty() ? List.of(sha256) : List.copyOf(disks);
+      disks = List.copyOf(disks);
     }
   }
 

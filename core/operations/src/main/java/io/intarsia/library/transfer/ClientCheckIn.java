@@ -154,8 +154,7 @@ public final class ClientCheckIn implements AutoCloseable {
           from == null ? List.of() : List.of(new SentVersion.Ancestor(from.id(), from.created()));
       return new Offer(
           sent.asCheckIn(List.copyOf(siblings), ancestors),
-          known.stream().map(SentVersion::id).toList(),
-          true);
+          known.stream().map(SentVersion::id).toList());
     }
 
     @Override
@@ -176,7 +175,7 @@ public final class ClientCheckIn implements AutoCloseable {
     }
 
     @Override
-    public List<MirroredImage> images() throws IOException {
+    public List<ReplicatedImage> images() throws IOException {
       return local.images();
     }
 
@@ -202,7 +201,7 @@ public final class ClientCheckIn implements AutoCloseable {
     }
 
     @Override
-    public boolean adopt(MirroredImage image, boolean isNew) {
+    public boolean adopt(ReplicatedImage image, boolean isNew) {
       throw new UnsupportedOperationException();
     }
   }

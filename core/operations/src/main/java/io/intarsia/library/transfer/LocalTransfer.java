@@ -115,12 +115,12 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
-  public List<MirroredImage> images() throws IOException {
+  public List<ReplicatedImage> images() throws IOException {
     return workspaces.call(workspace -> Replication.images(workspace, false));
   }
 
   /** Like {@link #images}, for a receiver that also gets the OpenStack records. */
-  List<MirroredImage> imagesWithAllGrants() throws IOException {
+  List<ReplicatedImage> imagesWithAllGrants() throws IOException {
     return workspaces.call(workspace -> Replication.images(workspace, true));
   }
 
@@ -265,7 +265,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
-  public boolean adopt(MirroredImage image, boolean isNew) throws IOException {
+  public boolean adopt(ReplicatedImage image, boolean isNew) throws IOException {
     workspaces.permissions().requireAdministrator();
     ReplicatedDetails notes = new ReplicatedDetails(new ServiceFiles(workspaces));
     return workspaces.call(workspace -> new Replication(workspace, notes).adopt(image, isNew));

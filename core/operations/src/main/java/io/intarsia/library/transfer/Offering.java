@@ -96,7 +96,7 @@ final class Offering {
             entry.dropped(),
             neighbors(order),
             ReceivedStatus.toSend(new ReleaseStates(catalog), image, version));
-    return new Offer(sent, similar(nearest, ancestors, fileSystems), true);
+    return new Offer(sent, similar(nearest, ancestors, fileSystems));
   }
 
   /** Omits the removed versions that were received again. */

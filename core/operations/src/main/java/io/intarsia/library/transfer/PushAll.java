@@ -35,7 +35,7 @@ public record PushAll(
     void sent(PushResult result);
   }
 
-  private record Pending(MirroredImage image, MirroredImage.Entry version) {}
+  private record Pending(ReplicatedImage image, ReplicatedImage.Entry version) {}
 
   /**
    * Sends all versions in the order in which they were added.
@@ -44,20 +44,20 @@ public record PushAll(
    *     were kept
    */
   public List<String> run(Listener listener) throws IOException {
-    Map<String, MirroredImage> atDestination = atDestination();
+    Map<String, ReplicatedImage> atDestination = atDestination();
     // OpenStack records are copied only between local stores.
-    List<MirroredImage> images =
+    List<ReplicatedImage> images =
         from instanceof LocalTransfer local && to instanceof LocalTransfer
             ? local.imagesWithAllGrants()
             : from.images();
     requireNoNameConflict(images, atDestination);
     List<Pending> missing = new ArrayList<>();
-    for (MirroredImage image : images) {
-      MirroredImage other = atDestination.get(image.name());
+    for (ReplicatedImage image : images) {
+      ReplicatedImage other = atDestination.get(image.name());
       Set<Instant> known = other == null ? Set.of() : created(other);
       Set<Instant> damaged = other == null ? Set.of() : damaged(other);
       boolean isComplete = true;
-      for (MirroredImage.Entry version : image.versions()) {
+      for (ReplicatedImage.Entry version : image.versions()) {
         if (!known.contains(version.created())
             || (damaged.contains(version.created()) && !version.damaged())) {
           missing.add(new Pending(image, version));
@@ -90,16 +90,16 @@ public record PushAll(
   /**
    * Sends the versions again whose status has changed since they arrived. No data is transferred.
    */
-  private void sendStatuses(List<MirroredImage> images) throws IOException {
-    Map<String, MirroredImage> copies = atDestination();
-    for (MirroredImage image : images) {
-      MirroredImage copy = copies.get(image.name());
+  private void sendStatuses(List<ReplicatedImage> images) throws IOException {
+    Map<String, ReplicatedImage> copies = atDestination();
+    for (ReplicatedImage image : images) {
+      ReplicatedImage copy = copies.get(image.name());
       if (copy == null || copy.locked()) {
         continue;
       }
       Map<Instant, @Nullable VersionStatus> known = new HashMap<>();
       copy.versions().forEach(each -> known.put(each.created(), each.status()));
-      for (MirroredImage.Entry version : image.versions()) {
+      for (ReplicatedImage.Entry version : image.versions()) {
         VersionStatus own = version.status();
         VersionStatus other = known.get(version.created());
         if (own != null && other != null && !own.newerThan(other).equals(VersionStatus.NONE)) {
@@ -110,12 +110,12 @@ public record PushAll(
     }
   }
 
-  private List<String> sendDetails(List<MirroredImage> images) throws IOException {
+  private List<String> sendDetails(List<ReplicatedImage> images) throws IOException {
     List<String> kept = new ArrayList<>();
-    Map<String, MirroredImage> now = atDestination();
-    for (MirroredImage image : images) {
-      MirroredImage wanted = image.withoutVersions();
-      MirroredImage other = now.get(image.name());
+    Map<String, ReplicatedImage> now = atDestination();
+    for (ReplicatedImage image : images) {
+      ReplicatedImage wanted = image.withoutVersions();
+      ReplicatedImage other = now.get(image.name());
       if (other != null) {
         compareOrder(image, other);
       }
@@ -127,9 +127,9 @@ public record PushAll(
   }
 
   /** A transfer never reorders versions, since either store may be the one that is wrong. */
-  private void compareOrder(MirroredImage source, MirroredImage copy) {
-    List<MirroredImage.Entry> originals = common(source, copy);
-    List<MirroredImage.Entry> copies = common(copy, source);
+  private void compareOrder(ReplicatedImage source, ReplicatedImage copy) {
+    List<ReplicatedImage.Entry> originals = common(source, copy);
+    List<ReplicatedImage.Entry> copies = common(copy, source);
     if (!originals.isEmpty() && !originals.getLast().created().equals(copies.getLast().created())) {
       progress.note(
           "the stores disagree on the newest version that both have: %1$s@%2$d at the source, but %1$s@%3$d at the destination; check both before you restore or remove versions"
@@ -137,12 +137,12 @@ public record PushAll(
     }
   }
 
-  private static List<MirroredImage.Entry> common(MirroredImage image, MirroredImage other) {
+  private static List<ReplicatedImage.Entry> common(ReplicatedImage image, ReplicatedImage other) {
     Set<Instant> known = created(other);
     return image.versions().stream().filter(each -> known.contains(each.created())).toList();
   }
 
-  private boolean adopt(MirroredImage image, boolean isNew) throws IOException {
+  private boolean adopt(ReplicatedImage image, boolean isNew) throws IOException {
     try {
       return to.adopt(image, isNew);
     } catch (NotAllowedException e) {
@@ -154,23 +154,23 @@ public record PushAll(
     }
   }
 
-  private Map<String, MirroredImage> atDestination() throws IOException {
-    Map<String, MirroredImage> atDestination = new HashMap<>();
+  private Map<String, ReplicatedImage> atDestination() throws IOException {
+    Map<String, ReplicatedImage> atDestination = new HashMap<>();
     to.images().forEach(image -> atDestination.put(image.name(), image));
     return atDestination;
   }
 
   /** The versions that are sent again to repair them. */
-  private static Set<Instant> damaged(MirroredImage image) {
+  private static Set<Instant> damaged(ReplicatedImage image) {
     return image.versions().stream()
-        .filter(MirroredImage.Entry::damaged)
-        .map(MirroredImage.Entry::created)
+        .filter(ReplicatedImage.Entry::damaged)
+        .map(ReplicatedImage.Entry::created)
         .collect(Collectors.toSet());
   }
 
-  private static Set<Instant> created(MirroredImage image) {
+  private static Set<Instant> created(ReplicatedImage image) {
     return image.versions().stream()
-        .map(MirroredImage.Entry::created)
+        .map(ReplicatedImage.Entry::created)
         .collect(Collectors.toCollection(HashSet::new));
   }
 
@@ -178,11 +178,11 @@ public record PushAll(
    * Checks, before anything is sent, that no name refers to a different image at the destination.
    */
   private static void requireNoNameConflict(
-      List<MirroredImage> images, Map<String, MirroredImage> atDestination)
+      List<ReplicatedImage> images, Map<String, ReplicatedImage> atDestination)
       throws LibraryException {
     List<String> conflicts = new ArrayList<>();
-    for (MirroredImage image : images) {
-      MirroredImage other = atDestination.get(image.name());
+    for (ReplicatedImage image : images) {
+      ReplicatedImage other = atDestination.get(image.name());
       if (other != null && created(image).stream().noneMatch(created(other)::contains)) {
         conflicts.add("'" + image.name() + "'");
       }

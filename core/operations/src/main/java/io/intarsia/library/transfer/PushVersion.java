@@ -82,7 +82,7 @@ public final class PushVersion {
         }
         isSent = true;
         Received received =
-            keepsDefault || sent.isHeldBack() // an older receiver ignores the status
+            keepsDefault || sent.isHeldBack()
                 ? to.finishKeepingDefault(sent, common, destinationName, progress)
                 : to.finish(sent, common, destinationName, progress);
         return new PushResult(received, sentChunks, sentBytes, knownChunks);
@@ -143,8 +143,7 @@ public final class PushVersion {
           bytes = 0;
           names = 0;
         }
-        boolean isExact = offer.exactBases() || group.kind() != Group.Kind.OBJECTS;
-        call.add(isExact ? group : group.withoutBases());
+        call.add(group);
         bytes += group.bytes();
         names += items;
       }

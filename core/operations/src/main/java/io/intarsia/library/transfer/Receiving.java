@@ -16,7 +16,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,7 @@ final class Receiving {
   private record Chunks(Group group, byte[] plain, BaseFinder bases, byte[] buffer)
       implements Unpacked {}
 
-  private record Decoded(Group group, List<StoredObject> objects, boolean isTrusted, byte[] buffer)
+  private record Decoded(Group group, List<StoredObject> objects, byte[] buffer)
       implements Unpacked {}
 
   /**
@@ -107,39 +106,17 @@ final class Receiving {
     }
     try {
       byte[] plain = batch.unpack(name -> names.get(name).encode(), codec, buffer);
-      return new Decoded(group, group.decodeObjects(plain), isTrusted, buffer);
+      return new Decoded(group, group.decodeObjects(plain), buffer);
     } catch (LibraryException | InvalidObjectException e) {
       for (Fingerprint base : group.bases()) {
         if (Kinds.mayHaveAttributes(names.get(base).kind())) {
-          return openFromOldSender(batch, codec, buffer);
+          throw new LibraryException(
+              "the data was compressed against metadata that differs at the destination; upgrade this client",
+              e);
         }
       }
       throw e;
     }
-  }
-
-  /**
-   * Releases up to 0.6.0 compress against their own copies of contents, which usually end in a
-   * SHA-256. The objects' names prove whether that assumption holds, except for their attributes.
-   */
-  private Unpacked openFromOldSender(TransferBatch batch, FrameCodec codec, byte[] buffer)
-      throws IOException {
-    try {
-      byte[] plain = batch.unpack(name -> withHash(names.get(name)).encode(), codec, buffer);
-      return new Decoded(batch.group(), batch.group().decodeObjects(plain), false, buffer);
-    } catch (LibraryException | InvalidObjectException e) {
-      throw new LibraryException(
-          "the data was compressed against metadata that differs at the destination; upgrade"
-              + " Intarsia on the host that runs this command",
-          e);
-    }
-  }
-
-  /** Zeros stand in for a hash that cannot be computed, since a delta rarely copies from one. */
-  private StoredObject withHash(StoredObject base) throws IOException {
-    return base.kind() == Kinds.CONTENT && base.attributes().length == 0
-        ? base.withAttributes(Arrays.copyOf(hashes.of(base), Fingerprint.LENGTH))
-        : base;
   }
 
   private void store(Unpacked unpacked) throws IOException {
@@ -171,13 +148,13 @@ final class Receiving {
 
   private void storeObjects(Decoded decoded) throws IOException {
     if (hasPendingChunks
-        && !decoded.isTrusted
+        && !isTrusted
         && decoded.objects.stream().anyMatch(Receiving::claimsHash)) {
       inserter.checkpoint(); // hashing reads the chunks back
       hasPendingChunks = false;
     }
     for (int i = 0; i < decoded.objects.size(); i++) {
-      storeObject(decoded.group.items().get(i).name(), decoded.objects.get(i), decoded.isTrusted);
+      storeObject(decoded.group.items().get(i).name(), decoded.objects.get(i));
     }
   }
 
@@ -185,12 +162,11 @@ final class Receiving {
     return object.kind() == Kinds.CONTENT && object.attributes().length > 0;
   }
 
-  private void storeObject(Fingerprint name, StoredObject object, boolean keepsAttributes)
-      throws IOException {
+  private void storeObject(Fingerprint name, StoredObject object) throws IOException {
     requireAll(object.objectRefs());
     requireAll(object.chunkRefs());
     StoredObject local = names.toLocal(object);
-    if (!keepsAttributes || !Kinds.mayHaveAttributes(object.kind())) {
+    if (!isTrusted || !Kinds.mayHaveAttributes(object.kind())) {
       boolean needsHash = claimsHash(object) && !inserter.known(inserter.fingerprint(local));
       local = local.withAttributes(needsHash ? hashes.of(object) : NONE);
     }

@@ -16,12 +16,12 @@ record ReplicatedDetails(ServiceFiles files) {
   private static final String NAME = "mirrored";
 
   /** Whether an image's details are unchanged since they were last replicated. */
-  boolean isUntouched(MirroredImage now) throws IOException {
+  boolean isUntouched(ReplicatedImage now) throws IOException {
     return digest(now).equals(read(files.read(NAME)).get(digest(now.name())));
   }
 
   /** Records the details that replication has applied. */
-  void note(MirroredImage now) throws IOException {
+  void note(ReplicatedImage now) throws IOException {
     files.change(
         NAME,
         before -> {
@@ -48,8 +48,8 @@ record ReplicatedDetails(ServiceFiles files) {
     return notes;
   }
 
-  private static String digest(MirroredImage image) {
-    MirroredImage details = image.withoutVersions();
+  private static String digest(ReplicatedImage image) {
+    ReplicatedImage details = image.withoutVersions();
     return digest(
         details.owner()
             + "\0"

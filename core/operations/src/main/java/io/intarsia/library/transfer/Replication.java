@@ -36,10 +36,10 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
    *
    * @param withCloud whether the receiver also gets the OpenStack records, which limit some grants
    */
-  static List<MirroredImage> images(Workspace workspace, boolean withCloud) throws IOException {
+  static List<ReplicatedImage> images(Workspace workspace, boolean withCloud) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
     return workspace.read(catalog -> {
-      List<MirroredImage> images = new ArrayList<>();
+      List<ReplicatedImage> images = new ArrayList<>();
       ReadableVersions readable = workspace.readable(catalog);
       for (Image image : readable.views(catalog.images())) {
         images.add(
@@ -49,7 +49,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
     });
   }
 
-  private static MirroredImage image(
+  private static ReplicatedImage image(
       ReadableVersions readable,
       Image image,
       DamageMarks marks,
@@ -58,10 +58,10 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       throws IOException {
     ImageDetails details = image.details();
     ReleaseStates states = new ReleaseStates(readable.catalog());
-    List<MirroredImage.Entry> versions = new ArrayList<>();
+    List<ReplicatedImage.Entry> versions = new ArrayList<>();
     for (Version version : readable.of(image, false)) {
       versions.add(
-          new MirroredImage.Entry(
+          new ReplicatedImage.Entry(
               (int) version.id().number(),
               version.created(),
               version.recordNumber(),
@@ -73,7 +73,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
         chosen == null ? null : readable.catalog().version(new VersionId(image.id(), chosen));
     Map<String, AccessRight> access =
         withCloud ? details.access() : readable.grantsForAllVersions(image);
-    return new MirroredImage(
+    return new ReplicatedImage(
         image.name(),
         image.owner(),
         versions,
@@ -87,7 +87,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
   }
 
   /** Leaves out where the access comes from, which may take the whole log to find out. */
-  private MirroredImage now(String name) throws IOException {
+  private ReplicatedImage now(String name) throws IOException {
     return workspace.read(catalog ->
         image(
             workspace.readable(catalog),
@@ -104,19 +104,19 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
    * @param isNew whether replication has just created the image
    * @return false if the local details were kept
    */
-  boolean adopt(MirroredImage sent, boolean isNew) throws IOException {
-    MirroredImage now = now(sent.name());
+  boolean adopt(ReplicatedImage sent, boolean isNew) throws IOException {
+    ReplicatedImage now = now(sent.name());
     boolean isOurs = isNew || notes.isUntouched(now);
     if (!isOurs && !now.isBare()) {
       return false;
     }
-    MirroredImage wanted = isOurs ? sent : sent.ownedBy(now.owner());
+    ReplicatedImage wanted = isOurs ? sent : sent.ownedBy(now.owner());
     change(now, wanted);
     notes.note(now(wanted.name()));
     return true;
   }
 
-  private void change(MirroredImage now, MirroredImage wanted) throws IOException {
+  private void change(ReplicatedImage now, ReplicatedImage wanted) throws IOException {
     DetailChanges changes = new DetailChanges(workspace);
     String name = wanted.name();
     if (!Objects.equals(now.description(), wanted.description())) {
@@ -152,7 +152,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
   }
 
   /** Whether a user has granted at the sender what only {@code access.default} has given here. */
-  private boolean lacksGrantToAll(MirroredImage wanted) throws IOException {
+  private boolean lacksGrantToAll(ReplicatedImage wanted) throws IOException {
     return !wanted.hasOnlyDefaultAccess()
         && workspace.read(catalog ->
             workspace
@@ -162,7 +162,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
   }
 
   /** The end of the sender's pin must not release what this store holds back. */
-  private static CatalogChange unpin(Image image, MirroredImage now) {
+  private static CatalogChange unpin(Image image, ReplicatedImage now) {
     VersionStatus newest = now.versions().getLast().status();
     return newest == null || newest.state() == ReleaseState.RELEASED
         ? CatalogChange.DefaultSet.of(image.id(), null)

@@ -67,7 +67,7 @@ public interface Transfer {
    * Lists all images that the user may read, with their versions, for {@link #adopt} on the
    * receiver.
    */
-  List<MirroredImage> images() throws IOException;
+  List<ReplicatedImage> images() throws IOException;
 
   // The receiver
 
@@ -123,7 +123,7 @@ public interface Transfer {
 
   /**
    * Like {@link #finish}, but first pins the image's current default version. It needs no more
-   * permissions than that method. This is a call of its own so that older servers refuse it.
+   * permissions than that method.
    */
   default Received finishKeepingDefault(
       SentVersion version, List<String> common, String name, Progress progress) throws IOException {
@@ -138,5 +138,5 @@ public interface Transfer {
    * @return false if the local values were kept
    * @throws NotAllowedException if the user is not an administrator
    */
-  boolean adopt(MirroredImage image, boolean isNew) throws IOException;
+  boolean adopt(ReplicatedImage image, boolean isNew) throws IOException;
 }

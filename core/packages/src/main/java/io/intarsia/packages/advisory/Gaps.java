@@ -71,11 +71,6 @@ final class Gaps {
     }
     packages.forEach((reason, all) -> texts.add(count(all) + " from " + reason));
     texts.addAll(software.notes());
-    if (!software.hasOrigins()) {
-      texts.add(
-          "the server is too old to report all Java archives, and which libraries belong to the"
-              + " distribution; upgrade it");
-    }
     return texts;
   }
 

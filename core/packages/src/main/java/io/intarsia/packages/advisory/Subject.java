@@ -97,10 +97,6 @@ record Subject(
     }
     // Some RPM distributions name binary packages in advisories, others source packages.
     String stream = each.moduleStream();
-    String section = each.section();
-    if (stream == null && section != null && section.contains(":")) {
-      stream = section; // as older servers report it
-    }
     Subject itself =
         new Subject(distribution, each.name(), VersionOrder.RPM, each.version(), stream);
     // An RPM does not record the epoch of its source, which may differ from its own.

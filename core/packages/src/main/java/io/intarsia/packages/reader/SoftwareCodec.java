@@ -72,7 +72,7 @@ public final class SoftwareCodec {
           packages.set(number, packages.get(number).withSystem(other));
         }
       }
-      return new InstalledSoftware(system, packages, notes, containers, defaultKernels, true);
+      return new InstalledSoftware(system, packages, notes, containers, defaultKernels);
     }
   }
 

@@ -68,7 +68,7 @@ public final class SoftwareReader {
       }
     }
     return new InstalledSoftware(
-        booted, found.packages(), found.notes(), containers.all(), List.of(), true);
+        booted, found.packages(), found.notes(), containers.all(), List.of());
   }
 
   private @Nullable OperatingSystem readSource(Source source, @Nullable String boot)

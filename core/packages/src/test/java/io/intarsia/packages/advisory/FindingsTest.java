@@ -382,11 +382,4 @@ class FindingsTest {
     assertThat(compare(DEBIAN, owner, library).vulnerable().containsKey(library))
         .isEqualTo(isCompared);
   }
-
-  @Test
-  void neverCallsTheListOfAnOlderServerComplete() {
-    InstalledSoftware older =
-        new InstalledSoftware(DEBIAN, List.of(), List.of(), List.of(), List.of(), false);
-    assertThat(new Findings().of(older).gaps()).anyMatch(gap -> gap.contains("server is too old"));
-  }
 }

@@ -34,8 +34,5 @@ public record RequestSizes(
   /** Each slice may come from another peer. */
   public static final RequestSizes PEERS = new RequestSizes(SLICE, 0, 0, 0, SLICE, 1);
 
-  /** During an outage of the bucket, a peer of 0.7.0 can use only whole slices. */
-  public static final RequestSizes OLD_PEERS = new RequestSizes(SLICE, 0, 0, 0, SLICE, SLICE);
-
   public static final RequestSizes EXACT = new RequestSizes(8 * SLICE, 0, 0, 0, 1, 1);
 }

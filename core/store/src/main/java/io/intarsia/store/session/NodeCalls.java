@@ -20,7 +20,7 @@ public interface NodeCalls {
    */
   byte[] call(String host, byte[] message, Duration timeout) throws IOException;
 
-  /** A host has no node that listens for others, or only one of an older release. */
+  /** A host has no node that listens for others, or only one that is too old. */
   final class NoNodeException extends IOException {
     public NoNodeException(String reason) {
       super(reason);

@@ -266,12 +266,6 @@ public final class OffsiteCopy {
     }
     List<Integer> exempt = read(name).copiesOfProtected();
     Retention policy = retention.withGrace().exempting(exempt);
-    if (!exempt.isEmpty()
-        && to.removeAllBut(name, policy, true).versions().stream().anyMatch(exempt::contains)) {
-      throw new LibraryException(
-          "no copies were removed, because the destination would remove that of a protected"
-              + " version; upgrade Intarsia there");
-    }
     RemoveResult result =
         manualDays == null
             ? to.removeAllBut(name, policy, false)

@@ -89,8 +89,7 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
       VersionSummary each = candidates.get(i);
       boolean isLatest = i >= lastReceived && each.version() > lastRemoved;
       boolean isLastGood = each.version() == lastGood;
-      boolean isDue =
-          isReceived.test(each) ? isLatest && isLastGood : isLatest || isLastGood || isFree(each);
+      boolean isDue = !isReceived.test(each) || (isLatest && isLastGood);
       if (isDue && each.lost() == 0) {
         unsent.add(each.version());
       }
@@ -136,11 +135,6 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
 
   private static Map<String, List<VersionSummary>> byTime(List<VersionSummary> versions) {
     return versions.stream().collect(Collectors.groupingBy(VersionSummary::created));
-  }
-
-  /** An old version that has to take a new number becomes the newest in an older release. */
-  private boolean isFree(VersionSummary version) {
-    return remote.stream().noneMatch(each -> each.version() == version.version());
   }
 
   /** The copies that are known to be damaged. */

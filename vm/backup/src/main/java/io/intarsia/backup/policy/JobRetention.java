@@ -2,7 +2,6 @@ package io.intarsia.backup.policy;
 
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.RetentionPlan;
@@ -93,11 +92,6 @@ public final class JobRetention {
     Planner planner = rules -> library.removeAllBut(image, rules, true).versions();
     Retention base = sparingToday(isManualRun);
     Retention scheduled = exempting(base, BackupDescription::isManualBackup);
-    if (!scheduled.exempt().isEmpty()
-        && planner.expired(scheduled).stream().anyMatch(scheduled.exempt()::contains)) {
-      throw new LibraryException(
-          "the server would remove a manual or recent backup; upgrade Intarsia there");
-    }
     List<Integer> manual = expiredManual(base, planner);
     RemoveResult result = library.removeAllBut(image, scheduled, false);
     List<String> warnings = new ArrayList<>(result.warnings());

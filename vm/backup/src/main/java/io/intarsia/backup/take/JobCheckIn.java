@@ -162,7 +162,7 @@ record JobCheckIn(
                   .toList());
     } catch (IOException e) {
       DebugLog.ignored("cannot check the backup's file listing", e);
-      // The server may be too old to tell. The backup is stored, and must not fail for this.
+      //  The backup is stored, and must not fail for this.
     }
     return List.copyOf(warnings.values());
   }

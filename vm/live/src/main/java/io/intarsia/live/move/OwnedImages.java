@@ -2,6 +2,7 @@ package io.intarsia.live.move;
 
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.Moves;
@@ -84,10 +85,12 @@ final class OwnedImages {
     };
   }
 
-  /** Release 0.7.0 sends its name only with {@code ACQUIRE}. */
-  private static WriterHost sender(NodeMessage message) {
-    String name = new String(message.data(), StandardCharsets.UTF_8);
-    return new WriterHost(message.sender(), name.isEmpty() ? message.sender() : name);
+  private static WriterHost sender(NodeMessage message) throws LibraryException {
+    if (message.data().length == 0) {
+      throw new LibraryException(
+          "the node that asks for this disk runs a release before 0.8.0; upgrade it");
+    }
+    return new WriterHost(message.sender(), new String(message.data(), StandardCharsets.UTF_8));
   }
 
   private static NodeReply surrender(OwnedImage image, String asker) throws IOException {

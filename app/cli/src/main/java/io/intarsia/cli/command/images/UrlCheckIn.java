@@ -205,9 +205,6 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
   private CheckInResult trust(CheckInResult result, Origin origin, Source source) {
     try {
       VersionDetails stored = library.show(new ImageReference(result.image(), result.version()));
-      if (Origin.of(stored.notes()) == null) {
-        throw new LibraryException("the server is too old to record the image's source URL");
-      }
       new TrustedSources(program).add(stored.summary(), origin, source);
       return result;
     } catch (IOException e) {

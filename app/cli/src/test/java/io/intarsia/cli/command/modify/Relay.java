@@ -42,7 +42,7 @@ final class Relay implements AutoCloseable {
   /** The HTTP requests for one operation. */
   long requests(String operation) {
     return requests.stream()
-        .filter(head -> head.startsWith("POST /library/" + operation + " "))
+        .filter(head -> head.startsWith("POST /library/v2/" + operation + " "))
         .count();
   }
 

@@ -159,7 +159,7 @@ class RemoteEditTest {
     DiskScript.run(home, "seq 2000000 >long"); // more than one batch of reads
     try (Relay relay = new Relay(store.port())) {
       relay.crashAt(
-          "/library/edit-finish .*" + moment,
+          "/library/v2/edit-finish .*" + moment,
           () -> {
             store.restartServer();
             return true;
@@ -232,7 +232,7 @@ class RemoteEditTest {
     try (Relay relay = new Relay(store.port())) {
       good("--store " + relay.url() + " rebase app --onto web");
       assertThat(relay.requests("disk")).as("requests for blocks and holes").isLessThan(100);
-      assertThat(relay.requests("edit-part") + relay.requests("edit-parts"))
+      assertThat(relay.requests("edit-parts"))
           .as("requests for 2,400 directories and 600 files")
           .isBetween(1L, 100L);
     }

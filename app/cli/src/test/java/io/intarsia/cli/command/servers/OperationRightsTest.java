@@ -487,13 +487,6 @@ class OperationRightsTest {
                 .checkInChanges(machine(id()), request(null, "own" + ++counter), NO_PROGRESS));
     addRule(
         READER,
-        "EditService.sendPart(List,String,boolean,OutputStream)",
-        user ->
-            user.library
-                .edits()
-                .sendPart(List.of(id()), id(), true, OutputStream.nullOutputStream()));
-    addRule(
-        READER,
         "EditService.sendParts(List,List,boolean,int,OutputStream)",
         user ->
             user.library
@@ -651,7 +644,7 @@ class OperationRightsTest {
         });
     addRule(
         ADMINISTRATOR,
-        "Transfer.adopt(MirroredImage,boolean)",
+        "Transfer.adopt(ReplicatedImage,boolean)",
         user -> user.library.transfer().adopt(administrator.transfer().images().getFirst(), false));
   }
 
@@ -1397,8 +1390,10 @@ class OperationRightsTest {
     List<String> open = List.of(administrator.show(OPEN).summary().id());
     String secret = id();
     try (LibraryServices remote = RemoteLibrary.open(home.resolve("socket"))) {
-      assertThatThrownBy(
-              () -> remote.edits().sendPart(open, secret, true, OutputStream.nullOutputStream()))
+      assertThatThrownBy(() ->
+              remote
+                  .edits()
+                  .sendParts(open, List.of(secret), true, 1, OutputStream.nullOutputStream()))
           .hasMessageContaining("outside its versions");
       List<String> both = List.of(open.getFirst(), secret);
       assertThatThrownBy(() ->

@@ -36,7 +36,7 @@ public final class PeerCalls implements NodeCalls {
     } catch (IOException e) {
       routes.remove(host, route);
       throw e instanceof PeerClient.RefusedException
-          ? new NoNodeException("its node runs an older release, or must be restarted")
+          ? new NoNodeException("its node refused the request, and must be restarted")
           : new IOException(
               "the node " + route.address + " is not responding: " + e.getMessage(), e);
     }
@@ -45,6 +45,10 @@ public final class PeerCalls implements NodeCalls {
   private String address(String host) throws IOException {
     for (NodeRows.Row node : nodes.get()) {
       if (Long.toHexString(node.id()).equals(host) && node.servesNodes()) {
+        String refusal = node.refusal();
+        if (refusal != null) {
+          throw new NoNodeException(refusal);
+        }
         return node.address();
       }
     }

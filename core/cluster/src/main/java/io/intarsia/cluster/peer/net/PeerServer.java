@@ -64,7 +64,7 @@ public final class PeerServer implements AutoCloseable {
     }
   }
 
-  /** A filter. Its number changes with each state. It is positive, but negative up to 0.7.0. */
+  /** A filter. Its number changes with each state. It is positive. */
   public record Filter(long number, byte[] bytes) {}
 
   /** Starts listening, or throws {@link ClusterException}. */

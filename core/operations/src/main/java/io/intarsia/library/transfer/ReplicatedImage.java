@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasOnlyDefaultAccess whether the entry for {@code @everybody} comes from the setting
  *     {@code access.default} alone, so that it does not make the image public in OpenStack
  */
-public record MirroredImage(
+public record ReplicatedImage(
     String name,
     String owner,
     List<Entry> versions,
@@ -31,9 +31,9 @@ public record MirroredImage(
     Map<String, String> labels,
     Map<String, AccessRight> access,
     boolean hasOnlyDefaultAccess) {
-  public MirroredImage {
+  public ReplicatedImage {
     versions = List.copyOf(versions);
-    // Earlier releases send these like any other label.
+    // The order of versions is each store's own, so no sender may set it.
     labels =
         labels.entrySet().stream()
             .filter(label -> !OrderLabels.isKey(label.getKey()))
@@ -52,8 +52,8 @@ public record MirroredImage(
       int number, Instant created, long order, boolean damaged, @Nullable VersionStatus status) {}
 
   /** A copy without the lock, so that it accepts new versions. */
-  MirroredImage unlocked() {
-    return new MirroredImage(
+  ReplicatedImage unlocked() {
+    return new ReplicatedImage(
         name,
         owner,
         versions,
@@ -67,8 +67,8 @@ public record MirroredImage(
   }
 
   /** A copy with a different owner. */
-  MirroredImage ownedBy(String other) {
-    return new MirroredImage(
+  ReplicatedImage ownedBy(String other) {
+    return new ReplicatedImage(
         name,
         other,
         versions,
@@ -91,8 +91,8 @@ public record MirroredImage(
   }
 
   /** A copy with only the image's details. */
-  MirroredImage withoutVersions() {
-    return new MirroredImage(
+  ReplicatedImage withoutVersions() {
+    return new ReplicatedImage(
         name,
         owner,
         List.of(),
