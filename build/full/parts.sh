@@ -266,7 +266,7 @@ interop_part edits EditTest RebaseTest PatchTest GrowTest BootMenuTest
 interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessTest LayersTest VagrantBoxTest
 interop_part other '*'
 
-for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b; do
+for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b ad445ae0; do
   part earlier/$commit "commit:$commit tools procps:pgrep" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
 done
 
@@ -368,7 +368,6 @@ part cluster/guide "$needs" "$cluster" 'on_cluster guide.sh'
 part cluster/migration "qemu-utils:qemu-img $needs" "$cluster" 'on_cluster migration.sh'
 part cluster/peers "mtools:mcopy syslinux:syslinux $needs" "$cluster" 'on_cluster peers.sh'
 part cluster/failover "$needs" "$cluster" 'on_cluster failover.sh'
-part cluster/upgrade "commit:5b29ab69 $needs" "$cluster" 'cluster_upgrade 5b29ab69'
-part cluster/upgrade-0.7.0 "commit:c3eb972b $needs" "$cluster" 'cluster_upgrade c3eb972b'
+part cluster/upgrade "commit:ad445ae0 $needs" "$cluster" 'cluster_upgrade ad445ae0'
 
 part simulations maven:mvn tests:core/store 'simulate 30000 5000'

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""answers.py EARLIER LATER [KEY...]: are these the same answers? Both files have "$ COMMAND", what it printed, and "status N".
+"""answers.py EARLIER LATER: are these the same answers? Both files have "$ COMMAND", what it printed, and "status N".
 
 JSON may have more keys than before. What follows the clock, chance or the host's disk is not compared, nor is the wording of messages.
-Neither are the values of the KEYs.
 """
 import json
 import re
@@ -10,27 +9,18 @@ import sys
 
 VARIES = {"id", "created", "time", "seconds", "dataBytes", "storedBytes", "indexBytes", "mtime", "timestamp", "used", "token", "revoked", "serialNumber"}
 
-# Since 0.5.0, each version has one more byte of metadata, which says that its listings record their gaps.
-VERSIONS = 6
-# Metadata is mostly hashes, and zstd leaves a block uncompressed unless it saves 1/64. That one byte can decide it.
+# Metadata is mostly hashes, and zstd leaves a block uncompressed unless it saves 1/64. The time in a manifest can decide it.
 COMPRESSED = {"exclusiveBytes", "sharedBytes", "sentBytes", "checkedBytes", "readBytes"}
 
 
 def same_value(key: str, earlier: object, later: object) -> bool:
-    if key in sys.argv[3:]:
-        return True
-    if isinstance(earlier, int) and isinstance(later, int):
-        if key == "metadataBytes":
-            return abs(later - earlier) <= VERSIONS
-        if key in COMPRESSED:
-            return abs(later - earlier) <= VERSIONS + max(earlier, later) // 64
+    if key in COMPRESSED and isinstance(earlier, int) and isinstance(later, int):
+        return abs(later - earlier) <= max(earlier, later) // 64
     return key in VARIES or same(earlier, later)
 
 
 def same(earlier: object, later: object) -> bool:
     if isinstance(earlier, dict) and isinstance(later, dict):
-        if later.get("action") == "rename":  # the human-readable detail now starts with the old name
-            earlier, later = (dict(entry, detail=re.sub(r"^from \S+ ", "", entry["detail"])) for entry in (earlier, later))
         return all(key in later and same_value(key, value, later[key]) for key, value in earlier.items())
     if isinstance(earlier, list) and isinstance(later, list):
         return len(earlier) == len(later) and all(map(same, earlier, later))

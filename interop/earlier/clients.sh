@@ -1,14 +1,15 @@
 #!/bin/bash
-# clients.sh [COMMIT]: lets the program of an earlier commit and that of this tree use each other's servers and stores.
+# clients.sh [COMMIT]: tests the program of this tree with the stores, server and client of an earlier release.
 #
-# Clients of either send the same commands to servers of the other, and get the same answers. The program of this tree opens stores that the
-# earlier one wrote, with live images, mirrors and, as root, a live directory. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
+# It opens stores that the earlier program wrote, with live images, mirrors and, as root, a live directory, and refuses that program's server.
+# A client of the last release gets the same answers from both servers. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
 #
-# COMMIT is a released one (default: c666f377). EARLIER names its program if that is built already. INTARSIA_COMMAND selects the current one.
+# COMMIT is a released one (default: the last). EARLIER names its program if that is built already. INTARSIA_COMMAND selects the current one.
 set -u
 here=$(cd -- "$(dirname -- "$0")" && pwd -P)
 home=${here%/interop/earlier}
-commit=${1:-c666f377}
+last=ad445ae0
+commit=${1:-$last}
 new=${INTARSIA_COMMAND:-$home/intarsia}
 old=${EARLIER:-}
 work=$(mktemp -d "${TMPDIR:-/tmp}/earlier.XXXXXX")
@@ -88,9 +89,6 @@ must qemu-img create -q -f qcow2 -F raw -b "$work/first.raw" "$work/overlay.qcow
 must qemu-io -c 'write -P 7 1M 64k' "$work/overlay.qcow2"
 must qemu-img convert -O raw "$work/overlay.qcow2" "$work/written.raw"
 printf 'a long secret' >"$work/key"
-# Sizes are comparable only with the frames that the earlier release uses by default.
-must "$old" --store "$work/defaults" init
-frame_bytes=$("$old" --store "$work/defaults" config --json | python3 -c 'import json, sys; print(json.load(sys.stdin).get("frame.size", 2 << 20))')
 
 # day CLIENT SERVER: what users do with a server; $work/CLIENT-SERVER/answers gets what they see
 day() (
@@ -100,8 +98,6 @@ day() (
   trap end_servers EXIT
   must "$program" --store "$place/store" init
   must "$client" --store "$place/local" init
-  [ "$2" = old ] || must "$program" --store "$place/store" config frame.size "$frame_bytes"
-  [ "$1" = old ] || must "$client" --store "$place/local" config frame.size "$frame_bytes"
   must "$client" --store "$place/local" checkin "$work/first.raw" sent --message local
   must "$program" --store "$place/store" user add anna --administrator --password-file "$work/key"
   token=$("$program" --store "$place/store" token create day --user anna 2>/dev/null)
@@ -131,6 +127,7 @@ extract web:/etc out --json
 compare web@1 web@2 --json
 search hostname --json
 sbom web@1 --json
+packages web@1 --json
 checkout web@1 first.raw
 checkout kept kept.qcow2 --original
 checkout backed backed.raw
@@ -154,6 +151,7 @@ unlock web --json
 rename kept other --json
 provenance vm --json
 outdated --json
+remove web --keep-hourly 1 --dry-run --json
 remove web@2 --json
 log --json
 config --json
@@ -215,7 +213,7 @@ stored() {
   [ -z "$mirror" ] || {
     check "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
     check "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
-    if [[ $("$old" --version) != *\ 0.[0-4].* ]]; then
+    if [ "$commit" = $last ]; then
       check "it restores and updates a mirror with a checkpoint${*:+ ($*)}" checkpointed "$store" "$mirror"
     fi
   }
@@ -226,20 +224,33 @@ stored() {
   }
 }
 
+# refused: this client says that the earlier server must be upgraded, and leaves its store alone
+refused() {
+  local store=$work/served token
+  must "$old" --store "$store" init
+  must "$old" --store "$store" checkin "$work/first.raw" web
+  must "$old" --store "$store" user add anna --administrator --password-file "$work/key"
+  token=$("$old" --store "$store" token create day --user anna 2>/dev/null)
+  serve "$old" --store "$store" serve --listen 127.0.0.1:0
+  INTARSIA_TOKEN=$token "$new" --store "$address" rename web other >"$work/refusal" 2>&1
+  stop
+  check "its server is refused" grep 'upgrade the server' "$work/refusal"
+  check "the refused command changes nothing" "$old" --store "$store" show web
+}
+
+refused
 stored
 export INTARSIA_KEY_COMMAND="cat $work/key"
 stored --encrypt
 unset INTARSIA_KEY_COMMAND
 
+[ "$commit" = $last ] || exit $faults
 days=()
-for who in "old old" "old new" "new old"; do
+for who in "old old" "old new"; do
   # shellcheck disable=SC2086
   day $who &
   days+=($!)
 done
 for each in "${days[@]}"; do wait "$each" || faults=1; done
-answers=$here/answers.py
-check "an earlier client gets from this server what it got" "$answers" "$work/old-old/answers" "$work/old-new/answers"
-# This client asks an earlier server for metadata without delta bases (decision 32).
-check "this client gets from an earlier server what that one got" "$answers" "$work/old-old/answers" "$work/new-old/answers" sentBytes
+check "its client gets from this server what it got" "$here/answers.py" "$work/old-old/answers" "$work/old-new/answers"
 exit $faults

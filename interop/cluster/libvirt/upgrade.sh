@@ -1,5 +1,5 @@
 #!/bin/bash
-# upgrade.sh SYSTEM OLD.deb NEW.deb: upgrades two hosts of 0.6.0 or 0.7.0 one after the other, as upgrading.md describes, while a guest
+# upgrade.sh SYSTEM OLD.deb NEW.deb: upgrades two hosts of the last release one after the other, as upgrading.md describes, while a guest
 # on each reads and writes. Both hosts commit at every stage. At the end, the database is recovered from the bucket.
 # shellcheck source=cluster.sh
 . "$(dirname -- "$0")/cluster.sh"
@@ -28,28 +28,20 @@ upgrade() {
   step "upgrade $1"
   install_package "$1" "$new"
   commit_both # the new program with the old node
-  echo "INTARSIA_OPTIONS=\"--listen $(address_of "$1"):8470\"" | put "$1" /etc/default/intarsia-node
-  on "$1" systemctl stop intarsia-old-node
-  on "$1" systemctl -q enable --now intarsia-node
+  on "$1" systemctl restart intarsia-node
   commit_both
 }
 
 step 'install the old release'
 create_services
 create_guest
-for host in kvm1 kvm2; do
-  create_host $host "$old"
-  # The old guide's directory is also the server's.
-  on $host sed -i 's|^directory =.*|directory = "/var/lib/intarsia"|' /etc/intarsia/cluster.toml
-done
+for host in kvm1 kvm2; do create_host $host "$old"; done
 on kvm1 intarsia -q init
 on kvm1 intarsia -q checkin /shared/disk.raw debian
 for n in 1 2; do
-  on kvm$n systemd-run -q --unit intarsia-old-node intarsia --store /etc/intarsia/cluster.toml node \
-    --listen "$(address_of kvm$n):8470" --nbd unix:/run/intarsia-nbd.sock
+  start_node kvm$n
   on kvm$n intarsia -q clone debian vm$n
   eventually on kvm$n test -S /run/intarsia-nbd.sock
-  on kvm$n chown libvirt-qemu /run/intarsia-nbd.sock
   start_vm kvm$n vm$n
 done
 commit_both
@@ -57,11 +49,7 @@ commit_both
 upgrade kvm1
 on kvm1 intarsia -q verify --quick
 step 'use both releases'
-! on kvm1 systemctl -q enable --now intarsia || fail "the server took the node's directory"
-printf '%s\n' '[Service]' StateDirectory= StateDirectory=intarsia-server | put kvm1 /etc/systemd/system/intarsia.service.d/override.conf
-on kvm1 systemctl daemon-reload
-on kvm1 systemctl start intarsia
-on kvm1 test ! -L /var/lib/intarsia
+on kvm1 systemctl -q enable --now intarsia
 eventually on kvm1 test -S /run/intarsia/socket
 for host in kvm1 kvm2; do
   on $host intarsia -q gc

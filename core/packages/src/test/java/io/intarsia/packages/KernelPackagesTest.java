@@ -29,7 +29,7 @@ class KernelPackagesTest {
     OperatingSystem system =
         new OperatingSystem("linux", "Linux", null, null, List.of(other, boots), null, null);
     InstalledSoftware unsure =
-        new InstalledSoftware(system, List.of(each), List.of(), List.of(), List.of(), true);
+        new InstalledSoftware(system, List.of(each), List.of(), List.of(), List.of());
     assertThat(unsure.isNonDefaultKernel(each)).isFalse();
     assertThat(unsure.withDefaultKernels(List.of(boots)).isNonDefaultKernel(each))
         .isEqualTo(isMarked);

@@ -34,8 +34,8 @@ class RemoteMachineTest {
     client.sendData(file.array(), 0, file.capacity());
     client.flush();
     InputStream received = new ByteArrayInputStream(sent.toByteArray());
-    assertThatThrownBy(() ->
-            RemoteMachine.of(new Wire(received, OutputStream.nullOutputStream(), 1 << 20)))
+    assertThatThrownBy(
+            () -> RemoteMachine.of(new Wire(received, OutputStream.nullOutputStream(), 1 << 20)))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining(message);
   }

@@ -159,7 +159,7 @@ public final class PackageIndex {
     body.raw(new byte[HEADER_LENGTH], 0, HEADER_LENGTH);
     body.bytes(
         SoftwareCodec.encode(
-            new InstalledSoftware(null, packages, List.of(), List.of(), List.of(), true)));
+            new InstalledSoftware(null, packages, List.of(), List.of(), List.of())));
     versions.forEach((manifest, numbers) -> {
       body.raw(manifest.toBytes(), 0, Fingerprint.LENGTH).varint(numbers.length);
       long expected = 0;

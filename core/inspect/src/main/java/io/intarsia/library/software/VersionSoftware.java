@@ -96,7 +96,7 @@ public final class VersionSoftware {
     }
     if (facts.find(found.manifest(), KIND) != null) {
       InstalledSoftware onlyNotes =
-          new InstalledSoftware(null, List.of(), notes, List.of(), List.of(), true);
+          new InstalledSoftware(null, List.of(), notes, List.of(), List.of());
       facts.put(found.manifest(), NOTES, SoftwareCodec.encode(onlyNotes));
     }
     return notes;

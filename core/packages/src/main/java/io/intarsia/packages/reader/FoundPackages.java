@@ -114,16 +114,11 @@ final class FoundPackages {
       problem = "the file is damaged"; // malformed data made a reader fail
     } catch (LostFileException e) {
       lost(path, e);
-      return new InstalledSoftware(null, found, List.of(), List.of(), List.of(), true);
+      return new InstalledSoftware(null, found, List.of(), List.of(), List.of());
     }
     InstalledSoftware software =
         new InstalledSoftware(
-            null,
-            found,
-            problem == null ? List.of() : List.of(problem),
-            List.of(),
-            List.of(),
-            true);
+            null, found, problem == null ? List.of() : List.of(problem), List.of(), List.of());
     if (id != null) {
       cache.keep(id, SoftwareCodec.encode(software));
     }

@@ -55,7 +55,7 @@ class FindingsTest {
   private Findings.Result compare(@Nullable OperatingSystem system, InstalledPackage... packages)
       throws IOException {
     InstalledSoftware software =
-        new InstalledSoftware(system, List.of(packages), List.of(), List.of(), List.of(), true);
+        new InstalledSoftware(system, List.of(packages), List.of(), List.of(), List.of());
     Findings findings = new Findings();
     findings.ask(software);
     assertThat(AdvisoryFiles.read(directory, findings).unread()).isEmpty();
@@ -333,11 +333,11 @@ class FindingsTest {
             "noarch",
             "perl",
             source,
-            stream,
+            null,
             null,
             "/x",
             null,
-            null,
+            new PackageOrigin(Publisher.UNKNOWN, null, stream, null),
             null);
     boolean isModule = source.contains("module");
     String fixed = isModule ? "4:5.32.1-472.module_el8" : "4:5.26.3-423.el8";

@@ -36,8 +36,7 @@ final class TestFeed {
         List.of(packages),
         List.of(),
         List.of(),
-        List.of(),
-        true);
+        List.of());
   }
 
   void add(String id, String fields, String... entries) {

@@ -92,10 +92,7 @@ class FindingFilterTest {
             archive("other", "/other.war", ""));
     Component component =
         new Component(
-            "web",
-            2,
-            new InstalledSoftware(null, all, List.of(), List.of(), List.of(), true),
-            library);
+            "web", 2, new InstalledSoftware(null, all, List.of(), List.of(), List.of()), library);
     FindingFilter filter =
         filter("", statement("fixed", "'pkg:maven/org.example/" + product + "'", ""));
     assertThat(filter.suppression(component, ONE_CVE) == Suppression.VEX).isEqualTo(covers);
@@ -241,8 +238,7 @@ class FindingFilterTest {
             List.of(ZLIB),
             List.of(),
             List.of(),
-            List.of(),
-            true);
+            List.of());
     return filter.suppression(new Component("web", 2, software, ZLIB), advisory);
   }
 

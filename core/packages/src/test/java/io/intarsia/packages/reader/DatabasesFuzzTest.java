@@ -149,7 +149,7 @@ class DatabasesFuzzTest {
   private static void check(List<InstalledPackage> found) throws IOException {
     INPUTS.parsed(!found.isEmpty());
     InstalledSoftware software =
-        new InstalledSoftware(null, found, List.of(), List.of(), List.of(), true);
+        new InstalledSoftware(null, found, List.of(), List.of(), List.of());
     assertThat(SoftwareCodec.decode(SoftwareCodec.encode(software))).isEqualTo(software);
     for (InstalledPackage each : found) {
       assertThat((each.name() + each.version()).chars()).noneMatch(Character::isISOControl);
