@@ -178,7 +178,7 @@ public final class BackupYears {
     RecordAuthor author = new RecordAuthor("root", time(night));
     byte[] payload =
         VersionRecordCodec.encode(
-            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false));
+            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false, null));
     records.append(payload, VersionRecordCodec.version(payload));
   }
 

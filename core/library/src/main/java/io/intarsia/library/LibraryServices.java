@@ -5,6 +5,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.status.ReleaseService;
 import java.io.IOException;
@@ -35,6 +36,11 @@ public interface LibraryServices extends Library {
   /** Up to {@code limit} versions that are not removed, newest first. */
   default List<VersionSummary> newestVersions(String name, int limit) throws IOException {
     return versions(name).reversed().stream().limit(limit).toList();
+  }
+
+  /** Why the caller does not trust a version, as a clause; null if they do. */
+  default @Nullable String distrust(ImageReference version) throws IOException {
+    return show(version).distrust();
   }
 
   /** This library if this process accesses its store directly, otherwise null. */

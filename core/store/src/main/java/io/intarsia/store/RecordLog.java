@@ -41,8 +41,11 @@ public interface RecordLog {
   /** The format of records that group or resize live images. */
   int GROUP_VERSION = 11;
 
+  /** The format of records that add a version with its trust. */
+  int TRUST_VERSION = 12;
+
   /** The newest format that this release reads. */
-  int NEWEST_VERSION = GROUP_VERSION;
+  int NEWEST_VERSION = TRUST_VERSION;
 
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;

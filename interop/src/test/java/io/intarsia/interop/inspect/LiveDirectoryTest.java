@@ -74,6 +74,7 @@ class LiveDirectoryTest {
     Tool.run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", disk, image);
     Tool.run("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, above);
     cli.good("commit", image, "vm");
+    assertThat(cli.good("show", "vm")).asString().contains("a guest or another client could write");
     cli.refused("the external file '" + disk, "commit", above, "vm");
     assertThat(cli.run("clone", "vm", point.resolve("clone.qcow2")).err())
         .contains("is a raw disk");

@@ -17,6 +17,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -85,12 +86,14 @@ public final class DirectoryFile {
     ByteBuffer value = ByteBuffer.allocate(MAX_VALUE_BYTES);
     attributes().read(FileAttributes.STORED.substring(USER.length()), value);
     String id = StandardCharsets.US_ASCII.decode(value.flip()).toString();
+    CheckInRequest written =
+        request.toBuilder().trust(VersionTrust.of(VersionTrust.Source.GUEST)).build();
     try (ByteSource file = library.openDisk(id, 0)) {
       BackingFiles none = BackingFiles.none(path.toString());
       return isRaw(file, none)
           ? library.checkIn(
-              new ChangedDisk(file, id, 0, new Unchanged(file.size())), request, progress)
-          : library.checkIn(new GivenImage(null, named(file), none, () -> {}), request, progress);
+              new ChangedDisk(file, id, 0, new Unchanged(file.size())), written, progress)
+          : library.checkIn(new GivenImage(null, named(file), none, () -> {}), written, progress);
     } catch (BackingNotAllowedException e) {
       throw new LibraryException(
           path

@@ -8,6 +8,7 @@ import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
@@ -46,16 +47,17 @@ final class Commit {
       Library library, LiveRecord live, LayerStack disk, CommitRequest commit, Progress progress)
       throws IOException {
     LiveRecord.Base base = live.base();
+    // Read after sealing: whoever else has written to these layers has deleted the mark before.
+    VersionTrust trust = new LiveDirectory(library.directory()).editMark(live).read();
     String image = commit.image();
     CheckInRequest request =
         CheckInRequest.builder(image == null ? defaultImage(library, live) : image)
             .derivedFrom(
                 commit.derivedFrom() == null ? backingVersion(library, base) : commit.derivedFrom())
             .message(commit.message())
-            .build()
-            .toBuilder()
             .keepDefault(commit.keepDefault())
             .newestSeen(commit.newestSeen())
+            .trust(trust)
             .build();
     ChangedDisk changed =
         new ChangedDisk(

@@ -49,6 +49,10 @@ final class LiveDirectory {
     return root.resolve(Long.toString(id));
   }
 
+  EditMark editMark(LiveRecord live) {
+    return new EditMark(of(live));
+  }
+
   /** False if the overlay was deleted. */
   boolean exists(LiveRecord live) {
     return Files.exists(of(live));

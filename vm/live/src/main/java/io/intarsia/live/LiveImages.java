@@ -11,6 +11,7 @@ import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.live.OlderNodesException;
 import io.intarsia.library.live.OrphanedOverlay;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.Closeable;
@@ -52,6 +53,9 @@ public final class LiveImages implements LiveService {
 
   /** The names of the temporary images that this instance created and has not discarded. */
   private final Set<String> temporary = ConcurrentHashMap.newKeySet();
+
+  /** The ids of the images to which this instance writes only edits. */
+  private final Set<Long> edited = ConcurrentHashMap.newKeySet();
 
   private @Nullable Consumer<CheckInResult> commitListener;
 
@@ -201,7 +205,7 @@ public final class LiveImages implements LiveService {
 
   /**
    * Creates a live image of a single-disk version, using {@code name} as a prefix. If this process
-   * dies, the next call discards it.
+   * dies, the next call discards it. It is meant for an {@linkplain #beginEdit edit}.
    *
    * @param size of the disk in bytes; null keeps the version's size
    */
@@ -212,7 +216,58 @@ public final class LiveImages implements LiveService {
       throw new LibraryException(
           base + " has " + disks + " disks; this command supports only images with a single disk");
     }
-    return createTemporary(name, base, null, size);
+    TemporaryImage image = createTemporary(name, base, null, size);
+    try {
+      beginEdit(image.name());
+      return image;
+    } catch (IOException | RuntimeException e) {
+      image.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Declares that this instance lets no guest write to a live image. A commit then keeps the trust
+   * of its base and of the {@code merged} versions, unless anyone else opens it or has written to
+   * it.
+   */
+  public void beginEdit(String name, ImageReference... merged) throws IOException {
+    LiveRecord live = records().find(name);
+    edited.add(live.id());
+    try (SharedDisk disk = (SharedDisk) open(name)) {
+      EditMark mark = directory.editMark(live);
+      VersionTrust trust = mark.read();
+      if (trust == null) {
+        ImageReference base = disk.disk().hasWrites() ? null : exactBase(records().find(name));
+        if (base == null) {
+          return;
+        }
+        trust = library.show(base).knownTrust();
+      }
+      for (ImageReference version : merged) {
+        trust = trust.and(library.show(version).knownTrust());
+      }
+      mark.write(trust);
+    }
+  }
+
+  /** Why the caller does not trust the content of a live image, as a clause; null if they do. */
+  public @Nullable String distrust(String name) throws IOException {
+    LiveRecord live = records().find(name);
+    boolean isWrittenByOthers =
+        directory.editMark(live).read() == null && LiveDirectory.hasWrites(directory.of(live));
+    ImageReference base = isWrittenByOthers ? null : exactBase(live);
+    return base == null
+        ? VersionTrust.of(VersionTrust.Source.GUEST).reason()
+        : library.show(base).distrust();
+  }
+
+  /** The version that backs a live image; null if none does, or an automatic commit differs. */
+  private static @Nullable ImageReference exactBase(LiveRecord live) {
+    LiveRecord.Base base = live.base();
+    return base == null || live.hasAutomaticCommit()
+        ? null
+        : new ImageReference(base.image(), Math.toIntExact(base.version()));
   }
 
   /** Creates a temporary live image of one disk of a version; null selects its only disk. */
@@ -298,6 +353,9 @@ public final class LiveImages implements LiveService {
     OpenImage image = enter(live);
     try {
       check.accept(live);
+      if (!edited.contains(live.id())) {
+        directory.editMark(live).delete();
+      }
     } catch (IOException | RuntimeException e) {
       image.leave();
       throw e;

@@ -12,7 +12,10 @@ import io.intarsia.library.live.Move;
 import io.intarsia.library.live.MovedDisk;
 import io.intarsia.library.live.OlderNodesException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,6 +170,20 @@ class DiskGroupsTest {
     assertThatThrownBy(() -> onFirst.resize("root", 2 * BYTES)).hasMessageContaining("already");
     onSecond.forceTakeOver("root");
     assertThat(onSecond.find("root").virtualBytes()).isEqualTo(2 * BYTES);
+  }
+
+  @Test
+  void olderNodesGetVersionsWithoutATrustWhichStayUntrusted() throws IOException {
+    store.olderNodes = List.of("third:8471");
+    var guest = VersionTrust.of(VersionTrust.Source.GUEST);
+    first.checkIn(
+        CheckInRequest.builder("vm").file(home.resolve("disk")).trust(guest).build(),
+        Progress.none());
+
+    // Only a record without a trust has this note.
+    VersionDetails version = second.show(new ImageReference("vm", 1));
+    assertThat(version.notes()).containsExactly(VersionRecord.TRUST_OMITTED);
+    assertThat(version.trust()).isEqualTo(VersionTrust.UNKNOWN);
   }
 
   @Test

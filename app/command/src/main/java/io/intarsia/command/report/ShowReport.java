@@ -42,7 +42,9 @@ public final class ShowReport {
       ImageSummary image,
       @Nullable CloudVersion cloud) {
     VersionsReport.begin(json, details.summary());
-    json.put("format", details.format())
+    json.put("trusted", details.isTrusted())
+        .put("untrustedReason", details.distrust())
+        .put("format", details.format())
         .put("leftOut", details.leftOut())
         .put("notes", Origin.otherNotes(details.notes()))
         .put("droppedBytes", details.droppedBytes());
@@ -180,6 +182,10 @@ public final class ShowReport {
       text.pair(WIDTH, "message", MessageLine.of(summary.message()));
     }
     StatusReport.text(text, WIDTH, summary.status());
+    String distrust = details.distrust();
+    if (distrust != null) {
+      text.pair(WIDTH, "untrusted", MessageLine.of(distrust));
+    }
     if (cloud != null) {
       text.pair(
           WIDTH,

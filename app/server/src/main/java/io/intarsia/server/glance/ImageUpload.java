@@ -11,6 +11,7 @@ import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.cloud.GlanceImage;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.session.Session;
@@ -182,6 +183,7 @@ final class ImageUpload {
         .keepFile(true)
         .derivedFrom(SnapshotBase.of(call, upload))
         .notes(List.of(CloudNotes.upload(image.id())))
+        .trust(VersionTrust.of(VersionTrust.Source.OPENSTACK))
         .build();
   }
 

@@ -11,6 +11,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.transfer.PushAll;
@@ -117,6 +118,13 @@ class CloudEntryTest {
 
     cloud.library.changeAccess("web", ALL_READ);
     assertThat(cloud.names(USER, "")).containsExactly("web");
+  }
+
+  @Test
+  void notEvenAnAdministratorsUploadIsTrusted() throws IOException {
+    cloud.image(ADMIN, "{}", new byte[] {1});
+    var upload = new ImageReference(cloud.library.list().getFirst().name(), 1);
+    assertThat(cloud.library.show(upload).distrust()).contains("OpenStack");
   }
 
   @Test

@@ -14,8 +14,10 @@ import io.intarsia.formats.image.ova.ApplianceImage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -23,6 +25,9 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +90,21 @@ public record CheckIn(
                 id,
                 ChangedBase.oneDisk(disk, changed.baseDisk(), changed.changes()),
                 null);
-    return box.warnIfNoLongerBox(store(request, image, disk, base, () -> {}));
+    CheckInRequest effective =
+        withTrustOf(Stream.ofNullable(opened.base()).toList(), VersionTrust.Source.GUEST);
+    return box.warnIfNoLongerBox(store(effective, image, disk, base, () -> {}));
+  }
+
+  /** Only an edit states a trust for changed disks, and it cannot exceed that of their bases. */
+  private CheckInRequest withTrustOf(Collection<String> bases, VersionTrust.Source otherwise)
+      throws IOException {
+    VersionTrust trust = Objects.requireNonNullElse(request.trust(), VersionTrust.of(otherwise));
+    for (String base : bases) {
+      if (!trust.isUntrustedByAll()) {
+        trust = trust.and(new RecordedTrust(workspace, workspace.catalog()).ofManifest(base));
+      }
+    }
+    return request.toBuilder().trust(trust).build();
   }
 
   private CheckInResult store(
@@ -118,6 +137,7 @@ public record CheckIn(
     if (request.keepFile() || request.backing() != null) {
       throw new LibraryException("--keep-file and --backing cannot be used when checking in a VM");
     }
+    CheckInRequest effective = withTrustOf(machine.bases(), VersionTrust.Source.BACKUP);
     return Quarantine.storing(
         workspace,
         quarantine -> {
@@ -126,24 +146,25 @@ public record CheckIn(
             isDamaged |= quarantine.isDamaged(base);
           }
           if (!isDamaged) {
-            return store(machine, quarantine);
+            return store(effective, machine, quarantine);
           }
           if (!machine.canBeReadInFull()) {
             throw new DamagedVersionException(
                 "the base version", new LibraryException("some of the stored data is damaged"));
           }
-          return store(machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
+          return store(effective, machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
         });
   }
 
-  private CheckInResult store(GivenMachine machine, Quarantine quarantine) throws IOException {
+  private CheckInResult store(CheckInRequest effective, GivenMachine machine, Quarantine quarantine)
+      throws IOException {
     try (MachineImage image = MachineImage.open(workspace, machine)) {
       requireStorable(image);
       ChangedBase base = image.base(workspace);
       return new ImageCheckIn(
               new CheckInContext(
                   workspace,
-                  request,
+                  effective,
                   image,
                   image.disk(),
                   base,

@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.library.checkin.plan.Junk;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param newestSeen the number of the image's newest version when the work on this one began, or 0
  *     if it had none. If it has gained another since, the current default version is kept. Null
  *     skips the check
+ * @param trust that of the source, which only ever lowers the version's. Null stands for a file
+ *     that the user vouches for, or for a guest's data if the disks are given as changes or as a VM
  */
 public record CheckInRequest(
     @Nullable Path file,
@@ -50,7 +53,8 @@ public record CheckInRequest(
     boolean reuse,
     boolean keepFile,
     List<String> notes,
-    @Nullable Integer newestSeen) {
+    @Nullable Integer newestSeen,
+    @Nullable VersionTrust trust) {
   public CheckInRequest {
     drop = Set.copyOf(drop);
     allowedBacking = List.copyOf(allowedBacking);
@@ -85,7 +89,8 @@ public record CheckInRequest(
         .reuse(reuse)
         .keepFile(keepFile)
         .notes(notes)
-        .newestSeen(newestSeen);
+        .newestSeen(newestSeen)
+        .trust(trust);
   }
 
   /** Returns a copy with the given parent version. */
@@ -132,6 +137,7 @@ public record CheckInRequest(
     private boolean keepFile;
     private List<String> notes = List.of();
     private @Nullable Integer newestSeen;
+    private @Nullable VersionTrust trust;
 
     private Builder(String name) {
       this.name = name;
@@ -217,6 +223,11 @@ public record CheckInRequest(
       return this;
     }
 
+    public Builder trust(@Nullable VersionTrust trust) {
+      this.trust = trust;
+      return this;
+    }
+
     public CheckInRequest build() {
       return new CheckInRequest(
           file,
@@ -235,7 +246,8 @@ public record CheckInRequest(
           reuse,
           keepFile,
           notes,
-          newestSeen);
+          newestSeen,
+          trust);
     }
   }
 }

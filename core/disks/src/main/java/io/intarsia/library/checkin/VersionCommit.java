@@ -11,8 +11,10 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -111,7 +113,8 @@ record VersionCommit(
                           stored.droppedBytes(),
                           stored.dropped(),
                           null,
-                          request.keepFile());
+                          request.keepFile(),
+                          trust(catalog));
                   return request.keepDefault() || isOvertaken(catalog.image(request.name()))
                       ? List.of(version, asCandidate(added.id()))
                       : List.of(version);
@@ -120,6 +123,17 @@ record VersionCommit(
     ManifestCopies.save(workspace, stored.manifest());
     long number = ((CatalogChange.VersionAdded) entry.change()).id().number();
     return result(request.name(), number, stored).withLost(lost);
+  }
+
+  /** A parent counts only if the request names it: a new file owes nothing to its predecessor. */
+  private VersionTrust trust(Catalog catalog) throws IOException {
+    VersionTrust trust =
+        Objects.requireNonNullElse(request.trust(), VersionTrust.ADMINISTRATOR)
+            .and(workspace.permissions().principal().trust());
+    boolean namesParent = request.derivedFrom() != null || request.backing() != null;
+    return derivedFrom != null && namesParent && !trust.isUntrustedByAll()
+        ? trust.and(new RecordedTrust(workspace, catalog).of(derivedFrom))
+        : trust;
   }
 
   /** Whether the image has gained a version that the new one would displace. */

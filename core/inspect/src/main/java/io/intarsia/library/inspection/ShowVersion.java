@@ -3,12 +3,14 @@ package io.intarsia.library.inspection;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.guest.GuestFileSystems;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.ListedFile;
 import io.intarsia.library.view.MountedPath;
@@ -45,6 +47,8 @@ public record ShowVersion(Workspace workspace) {
     }
     List<String> readers =
         fileSystems.all().stream().map(named -> named.fileSystem().reader()).distinct().toList();
+    VersionTrust trust =
+        workspace.read(catalog -> new RecordedTrust(workspace, catalog).of(found.version().id()));
     return new VersionDetails(
         VersionLists.read(workspace, lists -> lists.summary(found.image(), found.version())),
         found.version().sourceFormat(),
@@ -55,7 +59,9 @@ public record ShowVersion(Workspace workspace) {
         readers,
         details,
         attachments(image),
-        file(manifest));
+        file(manifest),
+        trust,
+        trust.isTrustedBy(workspace.permissions().principal().name()));
   }
 
   private VersionDetails.@Nullable FileDetails file(Fingerprint manifest) throws IOException {

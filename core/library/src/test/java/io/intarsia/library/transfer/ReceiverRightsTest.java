@@ -288,6 +288,7 @@ class ReceiverRightsTest {
         0,
         List.of(),
         null,
+        null,
         null);
   }
 

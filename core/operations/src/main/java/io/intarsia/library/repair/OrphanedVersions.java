@@ -4,10 +4,12 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Inserter;
@@ -72,18 +74,20 @@ record OrphanedVersions(Workspace workspace) {
   private VersionRecord addition(
       Catalog catalog, String name, Fingerprint manifest, VersionSizes sizes) throws IOException {
     long image = catalog.nextImageId();
-    return VersionRecord.of(
+    var added =
         new CatalogChange.VersionAdded(
             new VersionId(image, catalog.nextVersionNumber(image)),
             name,
             workspace.permissions().principal().name(),
             manifest.toBytes(),
             workspace.now(),
-            "recovered after the loss of a record",
+            RecordedTrust.RECOVERED,
             null,
             sizes,
             "raw",
             List.of(),
-            List.of()));
+            List.of());
+    return new VersionRecord(
+        added, List.of(), List.of(), 0, List.of(), null, false, VersionTrust.UNKNOWN);
   }
 }

@@ -5,6 +5,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class ClientCheckIn implements AutoCloseable {
   private final Set<Instant> siblings = new LinkedHashSet<>();
   private @Nullable SentVersion base;
   private boolean keepsDefault;
+  private VersionTrust trust = VersionTrust.UNKNOWN;
 
   private ClientCheckIn(Transfer to, Workspaces workspaces) {
     this.to = to;
@@ -103,6 +106,10 @@ public final class ClientCheckIn implements AutoCloseable {
   /** Chunks and compresses the image; if it is null, opens the request's file. */
   public CheckInResult checkIn(
       CheckInRequest request, @Nullable GivenImage image, Progress progress) throws IOException {
+    trust = Objects.requireNonNullElse(request.trust(), VersionTrust.ADMINISTRATOR);
+    if (request.derivedFrom() != null) {
+      trust = trust.and(VersionTrust.orUnknown(base == null ? null : base.trust()));
+    }
     return workspaces.call(workspace -> {
       workspace.store().leaveOut(chunks::contains);
       return new CheckIn(workspace, withoutReferences(request), image, progress).run();
@@ -153,7 +160,7 @@ public final class ClientCheckIn implements AutoCloseable {
       List<SentVersion.Ancestor> ancestors =
           from == null ? List.of() : List.of(new SentVersion.Ancestor(from.id(), from.created()));
       return new Offer(
-          sent.asCheckIn(List.copyOf(siblings), ancestors),
+          sent.asCheckIn(List.copyOf(siblings), ancestors, trust),
           known.stream().map(SentVersion::id).toList());
     }
 

@@ -12,10 +12,13 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Inserter;
@@ -205,7 +208,8 @@ record Finishing(
             sent.droppedBytes(),
             sent.dropped(),
             null,
-            keepsFile || !isConsecutive);
+            keepsFile || !isConsecutive,
+            trust(catalog, added));
     if (sent.isCheckIn()) {
       return entry;
     }
@@ -218,6 +222,18 @@ record Finishing(
     return label == null
         ? entry.by(arrival)
         : VersionRecord.of(new CatalogChange.ImageLabeled(imageId, List.of(label)));
+  }
+
+  /** What the sender claims can only lower the trust that the user has here. */
+  private VersionTrust trust(Catalog catalog, CatalogChange.VersionAdded added) throws IOException {
+    Principal user = workspace.permissions().principal();
+    VersionTrust claimed = VersionTrust.orUnknown(sent.trust());
+    boolean isOwn = claimed.source() == VersionTrust.Source.USER;
+    VersionTrust trust = (isOwn ? VersionTrust.ofUser(user.name()) : claimed).and(user.trust());
+    VersionId parent = added.derivedFrom();
+    return sent.isCheckIn() && parent != null && parent.imageId() != added.id().imageId()
+        ? trust.and(new RecordedTrust(workspace, catalog).of(parent))
+        : trust;
   }
 
   /** The sender's version number, unless it is or was in use here. */

@@ -11,8 +11,10 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.Parents;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
@@ -95,8 +97,17 @@ final class Offering {
             entry.droppedBytes(),
             entry.dropped(),
             neighbors(order),
-            ReceivedStatus.toSend(new ReleaseStates(catalog), image, version));
+            ReceivedStatus.toSend(new ReleaseStates(catalog), image, version),
+            trust());
     return new Offer(sent, similar(nearest, ancestors, fileSystems));
+  }
+
+  /** The name of another user may belong to somebody else at the receiver. */
+  private VersionTrust trust() throws IOException {
+    VersionTrust trust = new RecordedTrust(workspace, catalog).of(version.id());
+    return trust.isUntrustedByAll() || trust.isTrustedBy(workspace.permissions().principal().name())
+        ? trust
+        : VersionTrust.of(VersionTrust.Source.OTHER_USERS);
   }
 
   /** Omits the removed versions that were received again. */

@@ -6,6 +6,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.record.VersionTrust;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param droppedBytes bytes stored as zeros
  * @param neighbors the nearest versions on each side, in the sender's order; null if unknown
  * @param status null if the sender records none
+ * @param trust what it has at the sender; null if that records none. {@link
+ *     VersionTrust.Source#USER} stands for the user who transfers it
  */
 public record SentVersion(
     String id,
@@ -46,7 +49,8 @@ public record SentVersion(
     long droppedBytes,
     List<Dropped> dropped,
     @Nullable Neighbors neighbors,
-    @Nullable VersionStatus status) {
+    @Nullable VersionStatus status,
+    @Nullable VersionTrust trust) {
 
   public SentVersion {
     siblings = List.copyOf(siblings);
@@ -88,11 +92,13 @@ public record SentVersion(
         droppedBytes,
         dropped,
         neighbors,
-        status);
+        status,
+        trust);
   }
 
-  /** A copy with new siblings and ancestors, and no author. */
-  SentVersion asCheckIn(List<Instant> otherSiblings, List<Ancestor> otherAncestors) {
+  /** A copy with new siblings, ancestors and trust, and no author. */
+  SentVersion asCheckIn(
+      List<Instant> otherSiblings, List<Ancestor> otherAncestors, VersionTrust ofSource) {
     return new SentVersion(
         id,
         image,
@@ -110,7 +116,8 @@ public record SentVersion(
         droppedBytes,
         dropped,
         null,
-        null);
+        null,
+        ofSource);
   }
 
   /**

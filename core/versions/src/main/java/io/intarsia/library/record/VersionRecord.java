@@ -2,6 +2,7 @@ package io.intarsia.library.record;
 
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.RecordAuthor;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param author who made the change and when; null in records of older releases
  * @param keepsFile whether it adds a version with its image file or with a non-consecutive number,
  *     which older releases must reject
+ * @param trust of the version that it adds; null in other records and those of older releases
  */
 public record VersionRecord(
     CatalogChange change,
@@ -23,7 +25,12 @@ public record VersionRecord(
     long droppedBytes,
     List<Dropped> dropped,
     @Nullable RecordAuthor author,
-    boolean keepsFile) {
+    boolean keepsFile,
+    @Nullable VersionTrust trust) {
+  /** The note that stands in for a trust below that of an administrator. */
+  public static final String TRUST_OMITTED =
+      "its origin was not recorded, because the cluster still listed an older release";
+
   public VersionRecord {
     leftOut = List.copyOf(leftOut);
     notes = List.copyOf(notes);
@@ -32,7 +39,17 @@ public record VersionRecord(
 
   /** A copy of this record with an author. */
   public VersionRecord by(RecordAuthor maker) {
-    return new VersionRecord(change, leftOut, notes, droppedBytes, dropped, maker, keepsFile);
+    return new VersionRecord(
+        change, leftOut, notes, droppedBytes, dropped, maker, keepsFile, trust);
+  }
+
+  /** A copy that older releases can read. The trust that is decided from it is never higher. */
+  public VersionRecord withoutTrust() {
+    List<String> all = new ArrayList<>(notes);
+    if (trust != null && !trust.equals(VersionTrust.ADMINISTRATOR)) {
+      all.add(TRUST_OMITTED);
+    }
+    return new VersionRecord(change, leftOut, all, droppedBytes, dropped, author, keepsFile, null);
   }
 
   public static VersionRecord of(CatalogChange change) {
@@ -41,6 +58,6 @@ public record VersionRecord(
 
   /** A record of a change that stores no data, with notes. */
   public static VersionRecord of(CatalogChange change, List<String> notes) {
-    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false);
+    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false, null);
   }
 }

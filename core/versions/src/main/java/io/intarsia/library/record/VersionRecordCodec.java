@@ -42,6 +42,9 @@ public final class VersionRecordCodec {
   /** First byte: the record groups or resizes live images. */
   private static final int GROUP_PREFIX = 30;
 
+  /** First byte: a version's trust follows, and then a payload of an earlier format. */
+  private static final int TRUST_PREFIX = 33;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -78,6 +81,11 @@ public final class VersionRecordCodec {
 
   public static byte[] encode(VersionRecord entry) {
     BodyWriter body = new BodyWriter();
+    VersionTrust trust = entry.trust();
+    if (trust != null) {
+      Texts.write(body.u8(TRUST_PREFIX), trust.source().name());
+      Texts.write(body, trust.user());
+    }
     if (entry.keepsFile()) {
       body.u8(KEPT_FILE_PREFIX);
     } else if (namesHost(entry.change())) {
@@ -187,6 +195,9 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
+    if (first == TRUST_PREFIX) {
+      return RecordLog.TRUST_VERSION;
+    }
     if (first == GROUP_PREFIX) {
       return RecordLog.GROUP_VERSION;
     }
@@ -219,6 +230,11 @@ public final class VersionRecordCodec {
     try {
       BodyReader body = new BodyReader(bytes);
       int prefix = body.u8();
+      VersionTrust trust = null;
+      if (prefix == TRUST_PREFIX) {
+        trust = new VersionTrust(VersionTrust.Source.valueOf(Texts.read(body)), Texts.read(body));
+        prefix = body.u8();
+      }
       boolean keepsFile = prefix == KEPT_FILE_PREFIX;
       boolean hasPrefix =
           keepsFile
@@ -292,7 +308,8 @@ public final class VersionRecordCodec {
               body.varint(Long.MAX_VALUE),
               readDropped(body),
               author,
-              keepsFile);
+              keepsFile,
+              trust);
       body.end();
       return entry;
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.intarsia.library.rights;
 
+import io.intarsia.library.record.VersionTrust;
 import java.util.Set;
 
 /**
@@ -29,6 +30,14 @@ public record Principal(String name, Set<String> groups, boolean administrator, 
   /** Whether a token restricts the user's permissions. */
   public boolean isLimited() {
     return !atMost.equals(AtMost.ALL);
+  }
+
+  /** The highest trust that a version can have if this user adds it. */
+  public VersionTrust trust() {
+    if (isLimited()) {
+      return VersionTrust.of(VersionTrust.Source.LIMITED_TOKEN);
+    }
+    return administrator ? VersionTrust.ADMINISTRATOR : VersionTrust.ofUser(name);
   }
 
   /** The user who runs this process. */

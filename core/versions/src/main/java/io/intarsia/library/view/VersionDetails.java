@@ -4,6 +4,7 @@ import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.record.VersionTrust;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param readers the readers that indexed it, such as {@code ext4/1}
  * @param attachments files stored with the disks
  * @param file the original image file if it was kept, otherwise null
+ * @param trust null from a server that records none
+ * @param isTrusted whether the user who asked trusts it
  */
 public record VersionDetails(
     VersionSummary summary,
@@ -29,7 +32,18 @@ public record VersionDetails(
     List<String> readers,
     List<DiskDetails> disks,
     List<ListedFile> attachments,
-    @Nullable FileDetails file) {
+    @Nullable FileDetails file,
+    @Nullable VersionTrust trust,
+    boolean isTrusted) {
+
+  public VersionTrust knownTrust() {
+    return VersionTrust.orUnknown(trust);
+  }
+
+  /** Why the user who asked does not trust the version, as a clause; null if they do. */
+  public @Nullable String distrust() {
+    return isTrusted ? null : knownTrust().reason();
+  }
 
   /**
    * The number of the disk called {@code 1}, {@code d1} or {@code vdc}.

@@ -15,13 +15,16 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ProjectRules;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.error.StoreFullException;
+import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Appends the records of a change and applies them to the catalog. Requires the commit lock. */
-record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
+record RecordCommit(
+    RecoveringCatalog catalog, Principal user, Clock clock, @Nullable StoreHost host) {
   /** The clock that all hosts of the store share. */
   @FunctionalInterface
   interface Clock {
@@ -43,7 +46,7 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     if (drafts.isEmpty()) {
       return drafts;
     }
-    List<VersionRecord> entries = new ReleaseRules(current, author).complete(drafts);
+    List<VersionRecord> entries = new ReleaseRules(current, author).complete(readableByAll(drafts));
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());
@@ -74,6 +77,15 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
       catalog.rebuildInMemory(records); // the change is committed, since its record is durable
     }
     return drafts;
+  }
+
+  /** A node that cannot read a record would stop serving its VMs. */
+  private List<VersionRecord> readableByAll(List<VersionRecord> drafts) throws IOException {
+    return host != null
+            && drafts.stream().anyMatch(draft -> draft.trust() != null)
+            && !host.olderNodes(RecordLog.TRUST_VERSION).isEmpty()
+        ? drafts.stream().map(VersionRecord::withoutTrust).toList()
+        : drafts;
   }
 
   private static boolean prepare(CloudCatalog cloud, CatalogChange change) throws IOException {

@@ -375,7 +375,7 @@ public final class Workspace implements AutoCloseable {
         .commit(
             sealed,
             records ->
-                new RecordCommit(catalog, permissions.principal(), this::now)
+                new RecordCommit(catalog, permissions.principal(), this::now, location.host())
                     .append(records, maker, this::lockedCloud));
   }
 

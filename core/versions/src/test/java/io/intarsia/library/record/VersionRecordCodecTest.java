@@ -87,7 +87,8 @@ class VersionRecordCodecTest {
         random.nextLong(Long.MAX_VALUE),
         dropped,
         random.nextBoolean() ? null : new RecordAuthor(text(random), time(random)),
-        false);
+        false,
+        null);
   }
 
   private static Instant time(Random random) {
@@ -165,7 +166,8 @@ class VersionRecordCodecTest {
             5,
             List.of(new Dropped("swap", "p2", 4)),
             null,
-            false);
+            false,
+            null);
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(renamed)))
         .isEqualTo("04" + "ac02" + "03776562" + "00" + "00" + "00" + "00");
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(removed)))
@@ -205,11 +207,23 @@ class VersionRecordCodecTest {
   void keptFileRecordsUseANewerFormatVersion() throws InvalidObjectException {
     VersionRecord record = VersionRecord.of(new CatalogChange.ImageRenamed(1, "a"));
     VersionRecord withKeptFile =
-        new VersionRecord(record.change(), List.of(), List.of(), 0, List.of(), null, true);
+        new VersionRecord(record.change(), List.of(), List.of(), 0, List.of(), null, true, null);
     byte[] encoded = VersionRecordCodec.encode(withKeptFile);
     assertThat(encoded).startsWith(16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(RecordLog.FILE_VERSION);
     assertThat(VersionRecordCodec.decode(encoded)).isEqualTo(withKeptFile);
+  }
+
+  @Test
+  void theTrustPrecedesAPayloadOfAnEarlierFormat() throws InvalidObjectException {
+    var change = new CatalogChange.ImageRenamed(1, "a");
+    var record =
+        new VersionRecord(
+            change, List.of(), List.of(), 0, List.of(), null, true, VersionTrust.ofUser("b"));
+    byte[] encoded = VersionRecordCodec.encode(record);
+    assertThat(encoded).startsWith(33, 4, 'U', 'S', 'E', 'R', 1, 'b', 16, 4);
+    assertThat(VersionRecordCodec.version(encoded)).isEqualTo(12);
+    assertThat(VersionRecordCodec.decode(encoded)).isEqualTo(record);
   }
 
   /** The format version makes older releases reject these records. */

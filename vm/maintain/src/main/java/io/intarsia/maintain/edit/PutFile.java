@@ -49,6 +49,7 @@ public record PutFile(LibraryServices library, LiveImages images) {
             found.partition(),
             found.file().path());
     String live = target.image().name();
+    images.beginEdit(live);
     try (WritableDisk _ = images.open(live); // reports who else is using it
         MountedImage mounted = MountedImage.open(library, images, live, target.partition())) {
       mounted.replace(target.path(), out -> library.cat(source, out));

@@ -46,6 +46,7 @@ final class UnmountedEdit {
     try (TemporaryImage clone =
             images.createTemporary("edit-" + version.name(), version, disks.size(), null);
         WritableDisk disk = images.open(clone.name())) {
+      images.beginEdit(clone.name());
       clones.add(clone);
       disks.add(disk);
       return run(progress);
@@ -85,6 +86,7 @@ final class UnmountedEdit {
             .message(request.messageOrCommand())
             .keepDefault(request.keepDefault())
             .newestSeen(next.concurrent().newestSeen())
+            .trust(base.knownTrust())
             .build();
     // No attachments: with a backup's metadata, the next incremental backup would build on the
     // edit.

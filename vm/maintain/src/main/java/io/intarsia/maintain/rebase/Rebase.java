@@ -178,6 +178,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
             trees.ourFiles(),
             trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
+      images.beginEdit(live.name(), trees.common(), trees.theirs());
       List<PackageChange> packages;
       BootGuard guard = BootGuard.of(images, live);
       MountedImage mounted = MountedImage.open(library, images, live.name());

@@ -50,6 +50,7 @@ record WritableMount(String live, @Nullable String part) {
   MountedImage mount(Path directory, LibraryServices library, LiveImages images, boolean isNew)
       throws IOException {
     try {
+      images.beginEdit(live);
       return MountedImage.openAt(directory, library, images, live, part);
     } catch (IOException | RuntimeException e) {
       if (isNew) {
