@@ -4,6 +4,7 @@ import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
@@ -13,7 +14,7 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.insert.Workers;
@@ -40,10 +41,10 @@ public final class AgedStore {
     }
     setParity(directory, false); // it would double the size of the tiny packs
     // Handing each tiny pack to another thread would take longer than writing it.
-    StoreLocation location =
+    StoreBackend location =
         SeededStore.replace(
-            StoreLocation.class,
-            StoreLocation.of(directory),
+            StoreBackend.class,
+            StoreBackend.of(directory),
             "workers",
             () -> new Workers(Runnable::run, Runnable::run));
     try (Store store = Store.open(location, Access.WRITE, KeySource.NONE)) {
@@ -55,7 +56,7 @@ public final class AgedStore {
       for (int image = 1; image <= images; image++) {
         String name = "image" + image;
         String uuid = new UUID(0, image).toString();
-        library
+        LibraryServices.of(library)
             .backups()
             .report(
                 new BackupAttempt(name, uuid, "host", name, versions, null, List.of(), null, 0, 0));

@@ -1,6 +1,7 @@
 package io.intarsia.benchmarks;
 
 import io.intarsia.bytes.process.Programs;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;
@@ -120,7 +121,7 @@ public final class BackupMonth {
       return;
     }
     store.setTime(time);
-    BackupRecords backups = store.library().backups();
+    BackupRecords backups = LibraryServices.of(store.library()).backups();
     String uuid = uuidOf(vm);
     if ((vm.equals("erp-db") && night > 27) || (night < 27 && random.nextInt(60) == 0)) {
       backups.report(new BackupAttempt(vm, uuid, host, vm, null, FAILURE, List.of(), null, 0, 0));
@@ -193,7 +194,7 @@ public final class BackupMonth {
     // The store sets both times.
     Instant unset = Instant.EPOCH;
     NightlyRun run = new NightlyRun(id, host, "", unset, unset, state, next, List.of(), steps);
-    store.library().backups().recordRun(run);
+    LibraryServices.of(store.library()).backups().recordRun(run);
   }
 
   private static String hostOf(String vm) {

@@ -3,6 +3,7 @@ package io.intarsia.benchmarks;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.NightlyRun;
@@ -85,7 +86,7 @@ public final class BackupYears {
         store.commit(null, records -> removeVersions(records, night));
         if (night > nights - REPORTED_NIGHTS) {
           catchUp(store);
-          report(seeded.library().backups(), night);
+          report(LibraryServices.of(seeded.library()).backups(), night);
         }
       }
     }

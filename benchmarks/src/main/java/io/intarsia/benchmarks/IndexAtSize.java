@@ -5,7 +5,7 @@ import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreParts;
 import io.intarsia.store.chunk.Fingerprint;
@@ -42,10 +42,10 @@ public final class IndexAtSize {
   private static final int CHUNKS_PER_PACK = 1 << 16;
   private static final int LOOK_UPS = 1_000_000;
 
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final long entries;
 
-  private IndexAtSize(StoreLocation location, long entries) {
+  private IndexAtSize(StoreBackend location, long entries) {
     this.location = location;
     this.entries = entries;
   }
@@ -58,10 +58,10 @@ public final class IndexAtSize {
    */
   public static void main(String[] arguments) throws IOException {
     Path place = Path.of(arguments[1]);
-    StoreLocation location =
+    StoreBackend location =
         ClusterSettings.isCluster(place)
             ? new ClusterLocation(ClusterSettings.read(place, System.getenv(), System.err::println))
-            : StoreLocation.of(place);
+            : StoreBackend.of(place);
     IndexAtSize index = new IndexAtSize(location, Long.parseLong(arguments[2]));
     switch (arguments[0]) {
       case "fill" -> index.fill();

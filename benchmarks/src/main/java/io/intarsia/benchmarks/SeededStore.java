@@ -10,7 +10,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
@@ -30,11 +30,11 @@ final class SeededStore implements AutoCloseable {
   private volatile Instant now = Instant.now();
 
   SeededStore(Path directory) throws IOException {
-    StoreLocation real = StoreLocation.of(Files.createDirectories(directory));
+    StoreBackend real = StoreBackend.of(Files.createDirectories(directory));
     Coordination clock = replace(Coordination.class, real.coordination(), "now", () -> now);
     library =
         Libraries.create(
-            replace(StoreLocation.class, real, "coordination", () -> clock),
+            replace(StoreBackend.class, real, "coordination", () -> clock),
             StoreOptions.ofChunkSize(64 << 10));
   }
 

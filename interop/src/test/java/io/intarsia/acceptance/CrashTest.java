@@ -7,7 +7,7 @@ import io.intarsia.interop.Images;
 import io.intarsia.interop.Sample;
 import io.intarsia.interop.Stored;
 import io.intarsia.interop.Tool;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ class CrashTest {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void reusesPacksSealedBeforeKill() throws Exception {
-    try (var _ = StoreLocation.of(store).coordination().lock(Coordination.Lock.COMMIT)) {
+    try (var _ = StoreBackend.of(store).coordination().lock(Coordination.Lock.COMMIT)) {
       Cli.Running running = Cli.at(store).start("checkin", image, "image");
       try {
         while (countDataPacks() == 0) {

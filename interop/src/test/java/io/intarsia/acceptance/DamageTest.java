@@ -14,7 +14,7 @@ import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.StoreException;
@@ -113,7 +113,7 @@ class DamageTest {
     Path resembling = createSimilarDisk(fixture, tree);
     cli.good(withKey("checkin", resembling, "resembling", "--derived-from", "disk@1"));
     cli.good(withKey("remove", "gone@1"));
-    try (Store reader = Store.open(StoreLocation.of(intact), Access.READ, keys)) {
+    try (Store reader = Store.open(StoreBackend.of(intact), Access.READ, keys)) {
       // the reader keeps some packs condemned
       cli.good(withKey("gc"));
       assertThat(reader.directory()).isEqualTo(intact);

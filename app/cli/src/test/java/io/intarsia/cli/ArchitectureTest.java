@@ -257,7 +257,7 @@ class ArchitectureTest {
 
   /** CacheFiles holds the deploy cache, which is not part of a store. */
   @Test
-  void onlyStoreLocationsAccessStoreFiles() {
+  void onlyStoreBackendsAccessStoreFiles() {
     Predicate<String> local = named("DirectoryBlobs|LocalCoordination");
     assertThat(
             classes.stream()
@@ -269,10 +269,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyOneMethodCastsALibrary() throws ClassNotFoundException {
+  void onlyTheConversionsCastALibrary() throws ClassNotFoundException {
     assertThat(classes.stream().flatMap(each -> each.libraryCasts().stream()))
         .as("take a LibraryServices or LocalServices instead")
-        .containsExactly("LocalServices.of");
+        .containsExactlyInAnyOrder("LibraryServices.of", "LocalServices.of");
     assertThat(Class.forName(ROOT + "library.LocalLibrary").getInterfaces())
         .as("only a cast could reach another interface")
         .containsExactly(LocalServices.class);

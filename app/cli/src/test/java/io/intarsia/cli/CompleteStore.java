@@ -7,6 +7,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
@@ -19,9 +20,10 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.ServicePaths;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.read.SuspectPacks;
@@ -81,7 +83,7 @@ public final class CompleteStore implements AutoCloseable {
       useDirectory();
     }
     try (Library library = open()) {
-      useBackups(library.backups());
+      useBackups(LibraryServices.of(library).backups());
       useOtherServices(library);
       grantAndRevoke(library);
     }
@@ -98,8 +100,8 @@ public final class CompleteStore implements AutoCloseable {
     good("verify", "--sample", "50%");
 
     good("mirror", mirror.toString());
-    String pack = StoreLocation.of(store).blobs().list("packs/").getFirst();
-    new SuspectPacks(StoreLocation.of(store).blobs())
+    String pack = StoreBackend.of(store).blobs().list("packs/").getFirst();
+    new SuspectPacks(StoreBackend.of(store).blobs())
         .add(Objects.requireNonNull(StoreParity.pack(pack)));
     copy(store, saved(store));
     copy(mirror, saved(mirror));
@@ -162,9 +164,11 @@ public final class CompleteStore implements AutoCloseable {
             "notified/a",
             "mirrored",
             "mirrored-accounts",
-            "missing-ancestors",
-            "of-another-program")) {
-      Libraries.serviceFiles(library).change(name, _ -> "[]");
+            "missing-ancestors")) {
+      LocalServices.of(library).serviceFiles().change(name, _ -> "[]");
+    }
+    try (Workspace workspace = new Workspace(store, CompleteStore::key)) {
+      ServiceStore.of(workspace.store()).write(ServicePaths.of("of-another-program"), "[]");
     }
   }
 
@@ -264,10 +268,12 @@ public final class CompleteStore implements AutoCloseable {
             .as("reusing " + id)
             .isEqualTo(409);
       }
-      view.put("backups", library.backups().list().stream().map(BackupStatus::vm).toList());
+      view.put(
+          "backups",
+          LibraryServices.of(library).backups().list().stream().map(BackupStatus::vm).toList());
       view.put("settings", library.settings().gc());
-      view.put("runs", library.backups().runsOn("host"));
-      ServiceFiles files = Libraries.serviceFiles(library);
+      view.put("runs", LibraryServices.of(library).backups().runsOn("host"));
+      ServiceFiles files = LocalServices.of(library).serviceFiles();
       for (String name : files.list("")) {
         if (ServiceStore.isEssential(ServicePaths.of(name))) {
           view.put(ServicePaths.of(name), String.valueOf(files.read(name)));

@@ -7,6 +7,7 @@ import io.intarsia.cli.command.vmbackup.RestoreCommandTest;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.live.LiveImages;
 import io.intarsia.testing.Privilege;
@@ -252,12 +253,12 @@ class JsonDocumentsTest {
 
   private void runOnBackups() throws IOException {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
-      library
+      LibraryServices.of(library)
           .backups()
           .report(
               new BackupAttempt(
                   "a", new UUID(0, 1) + "", "host", "disk", 1, null, List.of(), null, 0, 0));
-      library
+      LibraryServices.of(library)
           .backups()
           .report(
               new BackupAttempt(

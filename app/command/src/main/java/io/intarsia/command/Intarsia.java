@@ -8,7 +8,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class Intarsia extends Command {
 
   /** Supports stores in directories, but not clusters. */
   public Intarsia(Streams streams) {
-    this(streams, (named, _) -> StoreLocation.of(named));
+    this(streams, (named, _) -> StoreBackend.of(named));
   }
 
   public Intarsia(Streams streams, Locator locator) {
@@ -78,7 +78,7 @@ public final class Intarsia extends Command {
    * @param context the context for all commands; overrides {@code --store}
    */
   public Intarsia(Streams streams, ServerContext context) {
-    this(streams, (named, _) -> StoreLocation.of(named), context);
+    this(streams, (named, _) -> StoreBackend.of(named), context);
   }
 
   private Intarsia(Streams streams, Locator locator, @Nullable ServerContext context) {
@@ -253,10 +253,10 @@ public final class Intarsia extends Command {
      *
      * @param program its environment provides any credentials that the store needs
      */
-    StoreLocation find(Path named, Intarsia program) throws IOException;
+    StoreBackend find(Path named, Intarsia program) throws IOException;
 
     /** Opens a mirror until {@link #closeMirrors}. */
-    default StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
+    default StoreBackend find(MirrorAddress mirror, Intarsia program) throws IOException {
       throw new LibraryException("this program cannot open the mirror " + mirror);
     }
 

@@ -1,13 +1,13 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.HostFileSystem;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInResult;
@@ -175,7 +175,7 @@ public abstract class LibraryCommand extends Subcommand {
   private void noteSharedStore(LibraryServices library) throws IOException {
     String shared =
         program.supportedStores().writes() && program.stores().server() == null
-            ? Libraries.sharedFileSystem(library.directory())
+            ? HostFileSystem.sharedName(library.directory())
             : null;
     if (shared != null) {
       program.note(

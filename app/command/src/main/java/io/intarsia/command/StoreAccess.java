@@ -15,7 +15,7 @@ import io.intarsia.remote.client.ClientClones;
 import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.NoSuchStoreException;
@@ -219,7 +219,7 @@ public final class StoreAccess {
       }
       return open(server);
     }
-    StoreLocation place = place();
+    StoreBackend place = place();
     if (!keyFile.isAbsent() && isUnencrypted(place)) {
       throw new KeyException(
           (place.isMirror() ? place.name() : place.directory())
@@ -235,7 +235,7 @@ public final class StoreAccess {
     }
   }
 
-  private static boolean isUnencrypted(StoreLocation place) throws IOException {
+  private static boolean isUnencrypted(StoreBackend place) throws IOException {
     try {
       return place.exists() && !StoreKeys.exist(place);
     } catch (RecoveryNeededException e) {
@@ -269,13 +269,13 @@ public final class StoreAccess {
         : null;
   }
 
-  public StoreLocation place() throws IOException {
+  public StoreBackend place() throws IOException {
     MirrorAddress mirror = mirror();
     return mirror == null ? place(storeDirectory()) : place(mirror);
   }
 
   /** Opens a mirror, which stays open until the command ends. */
-  public StoreLocation place(MirrorAddress mirror) throws IOException {
+  public StoreBackend place(MirrorAddress mirror) throws IOException {
     return locator.find(mirror, program);
   }
 
@@ -283,7 +283,7 @@ public final class StoreAccess {
     locator.closeMirrors();
   }
 
-  public StoreLocation place(Path named) throws IOException {
+  public StoreBackend place(Path named) throws IOException {
     return locator.find(named, program);
   }
 

@@ -22,7 +22,7 @@ import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.nightly.worker.SupervisedWorker;
 import io.intarsia.remote.client.ServerAddress;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +146,7 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
-  public StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+  public StoreBackend openMirror(MirrorAddress mirror) throws IOException {
     return program.stores().place(mirror);
   }
 

@@ -5,7 +5,7 @@ import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.worker.BackupWorker;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public interface NightlyHost {
   LibraryServices openStore() throws IOException;
 
   /** Opens a mirror for reading, until the command ends. */
-  default StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+  default StoreBackend openMirror(MirrorAddress mirror) throws IOException {
     throw new LibraryException("this host cannot open the mirror " + mirror);
   }
 

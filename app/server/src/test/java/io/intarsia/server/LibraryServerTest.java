@@ -15,7 +15,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.ClientClones;
 import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.remote.protocol.Operations;
@@ -26,7 +25,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Method;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -38,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -124,23 +121,11 @@ class LibraryServerTest {
   }
 
   @Test
-  void librariesRefusesARemoteLibrary() throws IOException {
-    List<Method> methods =
-        Stream.of(Libraries.class.getMethods())
-            .filter(method -> List.of(method.getParameterTypes()).contains(Library.class))
-            .toList();
-    assertThat(methods).hasSize(10);
+  void aRemoteLibraryCannotActAsAnotherUser() throws IOException {
     try (Library remote = RemoteLibrary.open(socket)) {
-      Map<Class<?>, Object> values =
-          Map.of(Library.class, remote, Principal.class, local.principal(), String.class, "anna");
-      for (Method method : methods) {
-        Object[] arguments = Stream.of(method.getParameterTypes()).map(values::get).toArray();
-        boolean isChecked = method.getExceptionTypes().length > 0;
-        assertThatThrownBy(() -> method.invoke(null, arguments), method.getName())
-            .cause()
-            .isInstanceOf(isChecked ? LibraryException.class : UncheckedIOException.class)
-            .hasMessageStartingWith("this operation needs direct access to the store");
-      }
+      assertThatThrownBy(() -> Libraries.forUser(remote, local.principal()))
+          .isInstanceOf(UncheckedIOException.class)
+          .hasMessageStartingWith("this operation needs direct access to the store");
     }
   }
 

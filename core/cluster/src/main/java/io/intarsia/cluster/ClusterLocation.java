@@ -19,8 +19,8 @@ import io.intarsia.cluster.recovery.UnusedObjects;
 import io.intarsia.store.CommitReserve;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.Reserve;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreHeaderFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.cache.SpaceWatch;
 import io.intarsia.store.error.ClusterException;
@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A store whose blobs are in a bucket and whose values are in a database. */
-public final class ClusterLocation implements StoreLocation, AutoCloseable {
+public final class ClusterLocation implements StoreBackend, AutoCloseable {
   private static final int DOWNLOAD_THREADS = 8;
 
   /** Of the space that other files leave. The rest is for VMs' writes until the cache shrinks. */

@@ -6,13 +6,14 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.GcPolicy;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.crypt.KeySource;
@@ -93,7 +94,7 @@ final class GatedCluster implements AutoCloseable {
     driver.gate = gate;
   }
 
-  Library open(StoreLocation location) throws IOException {
+  Library open(StoreBackend location) throws IOException {
     return Libraries.open(location, () -> key, Principal.ofProcess());
   }
 
@@ -159,11 +160,11 @@ final class GatedCluster implements AutoCloseable {
   }
 
   static IoConsumer<Library> write(String name, String text) {
-    return library -> Libraries.serviceFiles(library).change(name, _ -> text);
+    return library -> LocalServices.of(library).serviceFiles().change(name, _ -> text);
   }
 
   static @Nullable String tokens(Library library) throws IOException {
-    return Libraries.serviceFiles(library).read("tokens");
+    return LocalServices.of(library).serviceFiles().read("tokens");
   }
 
   @Override

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.node.Node;
-import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
@@ -193,7 +193,7 @@ class RecoveryLogTest {
     cluster.run(
         "one",
         library -> {
-          ServiceFiles files = Libraries.serviceFiles(library);
+          ServiceFiles files = LocalServices.of(library).serviceFiles();
           cluster.gate(request -> !request.startsWith("PUT"));
           assertThatThrownBy(() -> files.change("tokens", _ -> null))
               .hasMessageContaining("may not be in the bucket");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
@@ -134,7 +135,7 @@ class RestoredDatabaseTest {
     run(
         "one",
         library ->
-            library
+            LibraryServices.of(library)
                 .liveRecords()
                 .createEmpty(
                     "vm",

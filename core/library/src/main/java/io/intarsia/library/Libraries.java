@@ -1,22 +1,16 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.file.FileSource;
-import io.intarsia.bytes.file.HostFileSystem;
 import io.intarsia.bytes.file.HousekeepingFiles;
-import io.intarsia.catalog.Image;
-import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.live.StoreHosts;
-import io.intarsia.library.overview.Overview;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.library.scan.StoredFindings;
-import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.StoreCatalog;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
@@ -26,8 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Opens and creates libraries. */
 public final class Libraries {
@@ -67,7 +59,7 @@ public final class Libraries {
 
   /** Creates a store at any location, such as a cluster. */
   public static Library create(StoreLocation store, StoreOptions options) throws IOException {
-    return new LocalLibrary(new Workspace(Store.create(store, options)));
+    return new LocalLibrary(new Workspace(Store.create(StoreBackend.of(store), options)));
   }
 
   /** A newly created encrypted library and its recovery key. */
@@ -87,7 +79,7 @@ public final class Libraries {
   /** Creates an encrypted store at any location, such as a cluster. */
   public static Encrypted createEncrypted(StoreLocation store, StoreOptions options, Secret first)
       throws IOException {
-    Store.Encrypted created = Store.createEncrypted(store, options, first);
+    Store.Encrypted created = Store.createEncrypted(StoreBackend.of(store), options, first);
     return new Encrypted(new LocalLibrary(new Workspace(created.store())), created.recoveryKey());
   }
 
@@ -122,7 +114,8 @@ public final class Libraries {
     if (!store.exists()) {
       throw missing(store);
     }
-    return new LocalLibrary(new Workspace(store, keys, new ImagePermissions(principal)));
+    return new LocalLibrary(
+        new Workspace(StoreBackend.of(store), keys, new ImagePermissions(principal)));
   }
 
   /**
@@ -132,95 +125,8 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Library forUser(Library library, Principal principal) {
-    return local(library).forUser(principal);
-  }
-
-  /**
-   * Returns the user on whose behalf a library works.
-   *
-   * @param library must have been opened by this class
-   */
-  public static Principal principal(Library library) {
-    return local(library).principal();
-  }
-
-  /**
-   * Returns whether a library's store is encrypted.
-   *
-   * @param library must have been opened by this class
-   */
-  public static boolean isEncrypted(Library library) throws IOException {
-    return LocalServices.of(library).isEncrypted();
-  }
-
-  /**
-   * Returns the files that services, such as the server, keep in the store.
-   *
-   * @param library must have been opened by this class, for an administrator
-   */
-  public static ServiceFiles serviceFiles(Library library) throws IOException {
-    return LocalServices.of(library).serviceFiles().withForeignFiles();
-  }
-
-  /**
-   * Transfers a user's images and permissions to another user name.
-   *
-   * @param library must have been opened by this class, for an administrator
-   * @throws LibraryException if the user has live images
-   */
-  public static void renameUser(Library library, String from, String to) throws IOException {
-    LocalServices.of(library).renameUser(from, to);
-  }
-
-  /**
-   * Returns the boot traces, which record what each version reads while it boots.
-   *
-   * @param library must have been opened by this class
-   */
-  public static Boots boots(Library library) {
-    return local(library).boots();
-  }
-
-  /**
-   * Returns the hosts, nodes and servers that share the store.
-   *
-   * @param library must have been opened by this class
-   */
-  public static StoreHosts hosts(Library library) {
-    return local(library).hosts();
-  }
-
-  /**
-   * Returns the stored results of scans.
-   *
-   * @param library must have been opened by this class
-   */
-  public static StoredFindings findings(Library library) {
-    return local(library).findings();
-  }
-
-  /**
-   * Returns a summary of the library: damage, outdated images and space usage.
-   *
-   * @param library must have been opened by this class
-   */
-  public static Overview overview(Library library) throws IOException {
-    return LocalServices.of(library).overview();
-  }
-
-  /**
-   * Returns the catalog entries of all images, keyed by name. Faster than {@link Library#list}.
-   *
-   * @param library must have been opened by this class
-   */
-  public static Map<String, Image> images(Library library) throws IOException {
-    return LocalServices.of(library).images();
-  }
-
-  /** For the methods that declare no checked exception. */
-  private static LocalServices local(Library library) {
     try {
-      return LocalServices.of(library);
+      return LocalServices.of(library).forUser(principal);
     } catch (LibraryException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -251,14 +157,5 @@ public final class Libraries {
 
   private static boolean hasEntries(Path directory) throws IOException {
     return Files.isDirectory(directory) && HousekeepingFiles.hasOthers(directory);
-  }
-
-  /**
-   * Returns the type of the store's file system if other hosts can write to it concurrently,
-   * otherwise null. Such a store must be used from one host only: SQLite shares its log through
-   * memory, and other hosts see directory changes with a delay.
-   */
-  public static @Nullable String sharedFileSystem(Path store) throws IOException {
-    return HostFileSystem.sharedName(store);
   }
 }

@@ -3,10 +3,8 @@ package io.intarsia.library;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.ImageLabel;
-import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.CacheRequest;
 import io.intarsia.library.cache.CacheResult;
-import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -27,7 +25,6 @@ import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.maintenance.OptimizeResult;
@@ -51,7 +48,6 @@ import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.SearchVisitor;
 import io.intarsia.library.search.TextIndexed;
 import io.intarsia.library.similarity.SharedBytes;
-import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.view.FileVisitor;
 import io.intarsia.library.view.VersionDetails;
@@ -136,9 +132,6 @@ public interface Library extends AutoCloseable {
    */
   CacheResult fillCache(CacheRequest request, Progress progress) throws IOException;
 
-  /** Gives caches and deployments on other hosts access to the contents of this library. */
-  Contents contents();
-
   /**
    * Opens a stored disk for thread-safe random access. Disks are numbered from 0.
    *
@@ -165,17 +158,8 @@ public interface Library extends AutoCloseable {
    */
   ByteSource openFile(ImageReference image) throws IOException;
 
-  /** The live images: writable copy-on-write disks backed by stored versions. */
-  LiveRecords liveRecords();
-
-  /** The outcomes of VM backups. */
-  BackupRecords backups();
-
   /** Opens the file trees of all versions for thread-safe random access. */
   OpenTrees openTrees() throws IOException;
-
-  /** Returns this library as the sender or receiver of a transfer between two stores. */
-  Transfer transfer();
 
   /** Lists the images that have at least one version, sorted by name. */
   List<ImageSummary> list() throws IOException;
@@ -222,12 +206,6 @@ public interface Library extends AutoCloseable {
    * what could not be preserved or written, including damaged files.
    */
   ExtractResult extract(PathReference path, Path directory, Progress progress) throws IOException;
-
-  /**
-   * Streams a file or a tree to another host, which extracts it with {@link
-   * io.intarsia.library.extract.ReceivedTree}.
-   */
-  void sendTree(PathReference path, OutputStream out, Progress progress) throws IOException;
 
   /**
    * Lists the files that were added, removed or modified in {@code b} relative to {@code a}. The

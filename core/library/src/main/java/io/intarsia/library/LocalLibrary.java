@@ -129,6 +129,7 @@ import io.intarsia.library.status.StoredReleases;
 import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.StoreTrees;
 import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
@@ -146,7 +147,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.SpaceWatch;
@@ -459,7 +460,7 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public OpenTrees openTrees() throws IOException {
-    return new OpenTrees(workspaces, openDisks);
+    return StoreTrees.open(workspaces, openDisks).trees();
   }
 
   @Override
@@ -862,7 +863,7 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public RepairResult repair(
-      List<Path> from, List<StoreLocation> mirrors, KeySource fromKeys, Progress progress)
+      List<Path> from, List<StoreBackend> mirrors, KeySource fromKeys, Progress progress)
       throws IOException {
     RepairResult result =
         asAdministrator()

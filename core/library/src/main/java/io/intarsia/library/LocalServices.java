@@ -21,7 +21,7 @@ import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.workspace.ReportCache;
 import io.intarsia.library.workspace.VersionFinder;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A library with the services that need direct access to its store, which may also be a cluster or
- * a mirror. Not part of the stable API; {@link Libraries} documents the methods that it exposes.
+ * a mirror.
  */
 public interface LocalServices extends LibraryServices {
   String REFUSAL =
       "this operation needs direct access to the store: run it on the server, with --store DIR";
 
-  /** The only downcast of a library. Refuses one that {@link Libraries} did not open. */
+  /** Refuses a library that {@link Libraries} did not open. */
   static LocalServices of(Library library) throws LibraryException {
     if (library instanceof LocalServices local) {
       return local;
@@ -71,19 +71,29 @@ public interface LocalServices extends LibraryServices {
 
   boolean isEncrypted() throws IOException;
 
+  /** The files that services, such as the server, keep in the store. Only for administrators. */
   ServiceFiles serviceFiles() throws IOException;
 
+  /**
+   * Transfers a user's images and permissions to another user name. Only for administrators.
+   *
+   * @throws LibraryException if the user has live images
+   */
   void renameUser(String from, String to) throws IOException;
 
+  /** The boot traces, which record what each version reads while it boots. */
   Boots boots();
 
   /** Looks a version up in the catalog. Unlike {@link #show}, it reads nothing of its disks. */
   VersionFinder.Found version(ImageReference image) throws IOException;
 
+  /** The hosts, nodes and servers that share the store. */
   StoreHosts hosts();
 
+  /** The stored results of scans. */
   StoredFindings findings();
 
+  /** A summary of the library: damage, outdated images and space usage. */
   Overview overview() throws IOException;
 
   CloudOffers cloudOffers(List<String> images) throws IOException;
@@ -94,6 +104,7 @@ public interface LocalServices extends LibraryServices {
   /** The {@link #log} of all images, with one entry for a commit and the check-in that it made. */
   List<LogEntry> activity(@Nullable Instant since) throws IOException;
 
+  /** The catalog entries of all images, keyed by name. Faster than {@link #list}. */
   Map<String, Image> images() throws IOException;
 
   /** The notes of all versions of an image. Far cheaper than showing each version. */
@@ -104,6 +115,6 @@ public interface LocalServices extends LibraryServices {
 
   /** Repairs the store from these stores and image files, and then from the mirrors. */
   RepairResult repair(
-      List<Path> from, List<StoreLocation> mirrors, KeySource fromKeys, Progress progress)
+      List<Path> from, List<StoreBackend> mirrors, KeySource fromKeys, Progress progress)
       throws IOException;
 }

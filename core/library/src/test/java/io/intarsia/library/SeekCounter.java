@@ -1,7 +1,7 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.RangeList;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.pack.PackLayout;
@@ -22,8 +22,8 @@ final class SeekCounter {
   private int seeks;
   private long bytes;
 
-  StoreLocation observe(Path store) {
-    return wrap(StoreLocation.class, StoreLocation.of(store), "");
+  StoreBackend observe(Path store) {
+    return wrap(StoreBackend.class, StoreBackend.of(store), "");
   }
 
   /** The moves to another pack, or backwards. */

@@ -76,7 +76,12 @@ class SeeksTest {
     try (Library other = Libraries.create(directory.resolve("other"), CHUNK)) {
       count(
           "push",
-          library -> new PushVersion(library.transfer(), other.transfer(), none).run(IMAGE, null));
+          library ->
+              new PushVersion(
+                      LibraryServices.of(library).transfer(),
+                      LibraryServices.of(other).transfer(),
+                      none)
+                  .run(IMAGE, null));
     }
     long nightBytes = count("night", library -> night(library, 0));
     assertThat(nightBytes).isLessThan(2L * CHANGES_PER_NIGHT * CHUNK);

@@ -6,7 +6,7 @@ import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
@@ -59,11 +59,11 @@ class StoreAgeTest {
 
   private Map<String, Integer> keysListedByOneBackup(Path store) throws IOException {
     listed.clear();
-    StoreLocation location = counting(StoreLocation.class, StoreLocation.of(store));
+    StoreBackend location = counting(StoreBackend.class, StoreBackend.of(store));
     try (Library library = Libraries.open(location, keys, Principal.ofProcess())) {
       int version = backUp(library);
       assertThat(library.list()).hasSize(1);
-      assertThat(library.backups().list().getFirst().lastGood())
+      assertThat(LibraryServices.of(library).backups().list().getFirst().lastGood())
           .hasFieldOrPropertyWithValue("version", version);
     }
     listed.remove("index/"); // merging limits the number of segments
@@ -74,7 +74,7 @@ class StoreAgeTest {
     disk[random.nextInt(disk.length)]++;
     Path file = Files.write(directory.resolve("disk"), disk);
     int version = library.checkIn(CheckInRequest.of(file, "vm"), Progress.none()).version();
-    library
+    LibraryServices.of(library)
         .backups()
         .report(new BackupAttempt("vm", UUID, "host", "vm", version, null, List.of(), null, 0, 0));
     return version;

@@ -6,10 +6,10 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.spare.MirrorHistory;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.crypt.StoreKeys;
@@ -49,8 +49,8 @@ final class Ancestry {
     this.store = store;
     this.mirror = mirror;
     this.snapshot = mirror.snapshot();
-    this.own = StoreLocation.of(snapshot.directory()).blobs();
-    this.theirs = StoreLocation.of(mirror.samples()).blobs();
+    this.own = StoreBackend.of(snapshot.directory()).blobs();
+    this.theirs = StoreBackend.of(mirror.samples()).blobs();
     this.ownLog = new BlobRecordLog(store.parts().keys().blobs(own));
     this.theirLog = new BlobRecordLog(store.parts().keys().blobs(theirs));
   }

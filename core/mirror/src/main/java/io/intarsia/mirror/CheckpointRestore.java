@@ -4,7 +4,7 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
@@ -42,7 +42,7 @@ record CheckpointRestore(
     }
     try {
       // A seal depends on the file's name, so an encrypted record cannot serve as its own copy.
-      boolean withCopies = !Store.header(StoreLocation.of(pending)).isEncrypted();
+      boolean withCopies = !Store.header(StoreBackend.of(pending)).isEncrypted();
       Checkpoint head = Checkpoint.decode(download(Checkpoint.HEAD));
       String last = RecordFile.key(head.last());
       if (!Checkpoint.digest(download(last)).equals(head.lastDigest())) {
@@ -75,7 +75,7 @@ record CheckpointRestore(
     if (listing.getOrDefault(file, Long.MAX_VALUE) <= Checkpoint.MAX_HEAD_BYTES) {
       remote.download(List.of(file), pending, 1, Progress.none());
     }
-    return Blobs.readAll(StoreLocation.of(pending).blobs(), file, Checkpoint.MAX_HEAD_BYTES);
+    return Blobs.readAll(StoreBackend.of(pending).blobs(), file, Checkpoint.MAX_HEAD_BYTES);
   }
 
   private void unpack(RecordBundle bundle, boolean withCopies, Map<String, Long> written)

@@ -6,7 +6,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.StoreException;
@@ -166,7 +166,7 @@ final class CheckpointUpload {
   }
 
   private @Nullable Checkpoint oldHead() throws IOException {
-    BlobStore samples = StoreLocation.of(before.samples()).blobs();
+    BlobStore samples = StoreBackend.of(before.samples()).blobs();
     try {
       return samples.exists(Checkpoint.HEAD)
           ? Checkpoint.decode(Blobs.readAll(samples, Checkpoint.HEAD, Checkpoint.MAX_HEAD_BYTES))

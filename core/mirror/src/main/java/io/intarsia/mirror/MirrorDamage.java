@@ -4,7 +4,7 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.error.KeyException;
@@ -40,7 +40,7 @@ final class MirrorDamage {
     this.wasComplete = wasComplete;
     this.store = store;
     this.mirror = mirror;
-    this.raw = StoreLocation.of(mirror.samples()).blobs();
+    this.raw = StoreBackend.of(mirror.samples()).blobs();
   }
 
   /** Whether re-encryption has changed all records since the mirror got them. */

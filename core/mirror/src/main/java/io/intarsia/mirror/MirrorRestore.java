@@ -6,10 +6,10 @@ import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
@@ -75,7 +75,7 @@ public final class MirrorRestore {
     /**
      * @param store has only the mirror's header and key files
      */
-    void check(StoreLocation store) throws IOException;
+    void check(StoreBackend store) throws IOException;
   }
 
   public MirrorRestore(Remote remote, Path directory, Progress progress) {
@@ -121,7 +121,7 @@ public final class MirrorRestore {
       boolean hasBothHeaders;
       try {
         hasBothHeaders = downloadHeaderAndKeys(top.keySet(), pending);
-        key.check(StoreLocation.of(pending));
+        key.check(StoreBackend.of(pending));
       } catch (IOException e) {
         if (!isResumed) {
           FileTrees.delete(pending);
@@ -153,7 +153,7 @@ public final class MirrorRestore {
         .download(Layout.select(files, listed::contains), pending, 4, Progress.none())
         .forEach(this::leaveOut);
     boolean hasBothHeaders = !replaceDamagedHeader(pending);
-    if (StoreHeader.stored(StoreLocation.of(pending).blobs()) == null) {
+    if (StoreHeader.stored(StoreBackend.of(pending).blobs()) == null) {
       throw new LibraryException(
           remote + " is not a mirror, or its header is damaged or from a later release");
     }
@@ -181,7 +181,7 @@ public final class MirrorRestore {
 
   /** Replaces a damaged or missing header file by the other one, and returns whether it did. */
   private boolean replaceDamagedHeader(Path pending) throws IOException {
-    StoreLocation location = StoreLocation.of(pending);
+    StoreBackend location = StoreBackend.of(pending);
     try {
       Store.header(location);
     } catch (DamagedException e) {
@@ -308,7 +308,7 @@ public final class MirrorRestore {
   }
 
   private void discard(Predicate<String> test) throws IOException {
-    BlobStore local = StoreLocation.of(directory).blobs();
+    BlobStore local = StoreBackend.of(directory).blobs();
     Set<String> found = new HashSet<>(StoreFile.mirroredNames());
     for (String folder : StoreFile.mirroredFolders()) {
       found.addAll(local.list(folder));
@@ -373,7 +373,7 @@ public final class MirrorRestore {
           pending.resolve(header), directory.resolve(header), StandardCopyOption.ATOMIC_MOVE);
     }
     FileTrees.delete(pending);
-    StoreLocation.of(directory).blobs().sync("");
+    StoreBackend.of(directory).blobs().sync("");
   }
 
   private static void syncAll(Path path) throws IOException {

@@ -13,8 +13,8 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.heal.PackParity;
@@ -218,7 +218,7 @@ final class MirrorUpdate {
   private void uploadCondemned(Condemned list) throws IOException {
     Path directory = before.samples().resolve("changed");
     DirectoryOwner.createDirectories(directory.resolve("tmp"));
-    list.write(workspace.store().parts().keys().blobs(StoreLocation.of(directory).blobs()));
+    list.write(workspace.store().parts().keys().blobs(StoreBackend.of(directory).blobs()));
     writer.upload(directory, List.of(Condemned.KEY), Mode.REPLACE, Progress.none());
   }
 
@@ -390,7 +390,7 @@ final class MirrorUpdate {
   /** Skips damaged service files, and returns whether there were none. */
   private boolean uploadIntact(List<String> changed) throws IOException {
     Store store = workspace.store();
-    BlobStore plain = store.parts().keys().blobs(StoreLocation.of(snapshot.directory()).blobs());
+    BlobStore plain = store.parts().keys().blobs(StoreBackend.of(snapshot.directory()).blobs());
     List<String> intact = new ArrayList<>();
     for (String file : changed) {
       DamagedException found =

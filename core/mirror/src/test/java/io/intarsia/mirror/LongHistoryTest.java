@@ -17,7 +17,7 @@ import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
@@ -112,7 +112,7 @@ class LongHistoryTest {
     Remote remote = new SimulatedRclone(mirror, true, true, new Random(1), requests::add).remote();
     Path restored = Files.createTempDirectory(directory, "restored");
     assertThat(new MirrorRestore(remote, restored, Progress.none()).run().isDamaged()).isFalse();
-    for (String file : StoreLocation.of(store()).blobs().list(RecordFile.PREFIX)) {
+    for (String file : StoreBackend.of(store()).blobs().list(RecordFile.PREFIX)) {
       assertThat(Files.mismatch(restored.resolve(file), store().resolve(file)))
           .as(file)
           .isNegative();
@@ -182,7 +182,7 @@ class LongHistoryTest {
     }
 
     // An intact record with another change, as from a diverged copy.
-    try (Store store = Store.open(StoreLocation.of(store()), Access.WRITE, KEYS)) {
+    try (Store store = Store.open(StoreBackend.of(store()), Access.WRITE, KEYS)) {
       store.commit(
           null,
           records -> {
@@ -261,7 +261,7 @@ class LongHistoryTest {
   }
 
   private void addRecords(int count) throws IOException {
-    try (Store store = Store.open(StoreLocation.of(store()), Access.WRITE, KEYS)) {
+    try (Store store = Store.open(StoreBackend.of(store()), Access.WRITE, KEYS)) {
       store.commit(
           null,
           records -> {

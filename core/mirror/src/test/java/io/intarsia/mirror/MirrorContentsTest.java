@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
@@ -153,9 +154,9 @@ class MirrorContentsTest {
   @Test
   void usersSeeOnlyTheirOwnCopiesAndNoAddress() throws IOException {
     try (Library user = Libraries.forUser(library, new Principal("user.test", Set.of(), false))) {
-      user.backups().recordCopies("web", "/forged", List.of(1));
+      LibraryServices.of(user).backups().recordCopies("web", "/forged", List.of(1));
       assertThat(library.backups().copies()).hasSize(1);
-      assertThat(user.backups().copies()).isEmpty();
+      assertThat(LibraryServices.of(user).backups().copies()).isEmpty();
       library.setOwner("web", "user.test");
       assertThat(newest(user).detail()).isEqualTo("mirror");
     }
@@ -167,7 +168,7 @@ class MirrorContentsTest {
 
   private static BackupCheck newest(Library library) throws IOException {
     return Objects.requireNonNull(
-        library.backups().list().getFirst().check(BackupCheck.Kind.OFFSITE));
+        LibraryServices.of(library).backups().list().getFirst().check(BackupCheck.Kind.OFFSITE));
   }
 
   private void backUp() throws IOException {

@@ -18,7 +18,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.FaultySession.Fault;
 import io.intarsia.mirror.RemoteSession.Existing;
 import io.intarsia.mirror.RemoteSession.Pace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
@@ -141,7 +141,7 @@ class MirrorFailureTest {
   }
 
   private String firstPack() throws IOException {
-    return Layout.select(StoreLocation.of(mirror()).blobs().list("packs/"), Layout::isPack)
+    return Layout.select(StoreBackend.of(mirror()).blobs().list("packs/"), Layout::isPack)
         .getFirst();
   }
 

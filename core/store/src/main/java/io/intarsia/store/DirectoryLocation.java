@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A store in a directory of this host. */
-record DirectoryLocation(Path root) implements StoreLocation {
+record DirectoryLocation(Path root) implements StoreBackend {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rwx------");
   private static final List<String> DATA = List.of("packs", "records");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param blobs the decrypted files
  */
-public record SettingsFiles(StoreLocation location, BlobStore blobs, StoreHeader header) {
+public record SettingsFiles(StoreBackend location, BlobStore blobs, StoreHeader header) {
   private static final String KEY = StoreSettingsFile.KEY;
   private static final String COPY = StoreSettingsFile.COPY;
 

@@ -19,7 +19,7 @@ final class StatsCount {
 
   private StatsCount() {}
 
-  static StoreStats of(StoreLocation location, IndexView view) throws IOException {
+  static StoreStats of(StoreBackend location, IndexView view) throws IOException {
     StatsCount count = new StatsCount();
     for (int i = 0; i < view.segments().size(); i++) {
       count.add(view, i);

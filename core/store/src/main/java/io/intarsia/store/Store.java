@@ -63,7 +63,7 @@ public final class Store implements AutoCloseable {
   /** A frame, its delta bases and their compressed forms, in progress or queued. */
   private static final int FRAMES_PER_THREAD = 6;
 
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final StoreHeader header;
   private final StoreSettings settings;
   private final Access access;
@@ -83,7 +83,7 @@ public final class Store implements AutoCloseable {
   private volatile boolean hasFailedInserter;
 
   Store(
-      StoreLocation location,
+      StoreBackend location,
       StoreHeader header,
       Access access,
       StoreKeys keys,
@@ -184,17 +184,17 @@ public final class Store implements AutoCloseable {
    * @throws StoreExistsException if it is not empty
    */
   public static Store create(Path directory, StoreOptions options) throws IOException {
-    return create(StoreLocation.of(directory), options);
+    return create(StoreBackend.of(directory), options);
   }
 
-  public static Store create(StoreLocation location, StoreOptions options) throws IOException {
+  public static Store create(StoreBackend location, StoreOptions options) throws IOException {
     StoreCreation.plain(location, options);
     return open(location, Access.WRITE, StoreKeys.none());
   }
 
   /** Creates an encrypted store with the key {@code first}, and opens it for writing. */
-  public static Encrypted createEncrypted(
-      StoreLocation location, StoreOptions options, Secret first) throws IOException {
+  public static Encrypted createEncrypted(StoreBackend location, StoreOptions options, Secret first)
+      throws IOException {
     KeyChanges.Created created = StoreCreation.encrypted(location, options, first);
     return new Encrypted(open(location, Access.WRITE, created.keys()), created.recoveryKey());
   }
@@ -202,12 +202,12 @@ public final class Store implements AutoCloseable {
   /** A new encrypted store and the only copy of its recovery key. */
   public record Encrypted(Store store, String recoveryKey) {}
 
-  /** Opens a store that is not encrypted; see {@link #open(StoreLocation, Access, StoreKeys)}. */
+  /** Opens a store that is not encrypted; see {@link #open(StoreBackend, Access, StoreKeys)}. */
   public static Store open(Path directory, Access access) throws IOException {
-    return open(StoreLocation.of(directory), access, KeySource.NONE);
+    return open(StoreBackend.of(directory), access, KeySource.NONE);
   }
 
-  public static Store open(StoreLocation location, Access access, KeySource keys)
+  public static Store open(StoreBackend location, Access access, KeySource keys)
       throws IOException {
     header(location); // without a header there is no store, even if keys exist
     return open(location, access, StoreKeys.open(location, keys));
@@ -220,13 +220,13 @@ public final class Store implements AutoCloseable {
    *
    * @throws NoSuchStoreException if there is no store
    */
-  public static Store open(StoreLocation location, Access access, StoreKeys keys)
+  public static Store open(StoreBackend location, Access access, StoreKeys keys)
       throws IOException {
     return StoreOpening.open(location, access, keys);
   }
 
   /** Opens a store for best-effort reading after {@code damage} prevented a normal open. */
-  public static Store openDamaged(StoreLocation location, StoreKeys keys, DamagedException damage)
+  public static Store openDamaged(StoreBackend location, StoreKeys keys, DamagedException damage)
       throws IOException {
     Store store = open(location, Access.READ_DAMAGED, keys);
     if (store.damages.isEmpty()) {
@@ -243,7 +243,7 @@ public final class Store implements AutoCloseable {
   }
 
   public static boolean exists(Path directory) {
-    return StoreLocation.of(directory).exists();
+    return StoreBackend.of(directory).exists();
   }
 
   /**
@@ -251,7 +251,7 @@ public final class Store implements AutoCloseable {
    * damage of each record that is read from its copy.
    */
   public static RecordLog records(
-      StoreLocation location, StoreKeys keys, Consumer<DamagedException> bypassed)
+      StoreBackend location, StoreKeys keys, Consumer<DamagedException> bypassed)
       throws IOException {
     StoreOpening.requireMatching(header(location), keys);
     return new BlobRecordLog(
@@ -259,7 +259,7 @@ public final class Store implements AutoCloseable {
   }
 
   /** Reads the header without opening the store. */
-  public static StoreHeader header(StoreLocation location) throws IOException {
+  public static StoreHeader header(StoreBackend location) throws IOException {
     return StoreOpening.readHeader(location);
   }
 
@@ -296,7 +296,7 @@ public final class Store implements AutoCloseable {
     return location.directory();
   }
 
-  public StoreLocation location() {
+  public StoreBackend location() {
     return location;
   }
 

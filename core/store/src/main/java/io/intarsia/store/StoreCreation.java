@@ -14,12 +14,12 @@ import java.io.IOException;
 final class StoreCreation {
   private StoreCreation() {}
 
-  static void plain(StoreLocation location, StoreOptions options) throws IOException {
+  static void plain(StoreBackend location, StoreOptions options) throws IOException {
     create(location, new StoreHeader(StoreHeader.randomId(), options, false), StoreKeys::discard);
   }
 
   /** Creates an encrypted store whose initial key is {@code first}. */
-  static KeyChanges.Created encrypted(StoreLocation location, StoreOptions options, Secret first)
+  static KeyChanges.Created encrypted(StoreBackend location, StoreOptions options, Secret first)
       throws IOException {
     StoreHeader header = new StoreHeader(StoreHeader.randomId(), options, true);
     KeyChanges.Created[] created = new KeyChanges.Created[1];
@@ -35,7 +35,7 @@ final class StoreCreation {
 
   /** The header is written last: it makes the directory a store. */
   private static void create(
-      StoreLocation location, StoreHeader header, IoConsumer<BlobStore> preparation)
+      StoreBackend location, StoreHeader header, IoConsumer<BlobStore> preparation)
       throws IOException {
     location.prepare();
     Coordination coordination = location.coordination();

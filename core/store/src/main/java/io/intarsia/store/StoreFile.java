@@ -67,7 +67,9 @@ public enum StoreFile {
   REPLICATED_ACCOUNTS(ESSENTIAL, service("mirrored-accounts"), PERMANENT),
   MISSING_ANCESTORS(ESSENTIAL, service("missing-ancestors")),
   MIRROR_HISTORY(ESSENTIAL, service("mirror-history"), PERMANENT),
-  /** Any other service file: a later release's, or that of a program that uses the Java API. */
+  /**
+   * Any other service file: a later release's, or one that a program wrote with 0.8.0 or earlier.
+   */
   FOREIGN(ESSENTIAL, below(ServicePaths.FOLDER)),
 
   /** The writes to a live image since its last commit. Verification notices their loss. */

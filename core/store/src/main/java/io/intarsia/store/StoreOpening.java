@@ -19,7 +19,7 @@ final class StoreOpening {
   private StoreOpening() {}
 
   /** Reads the header and keys, begins a session, and then opens the rest. */
-  static Store open(StoreLocation location, Access access, StoreKeys keys) throws IOException {
+  static Store open(StoreBackend location, Access access, StoreKeys keys) throws IOException {
     StoreHeader header = readHeader(location);
     requireMatching(header, keys);
     Session session = begin(location, access);
@@ -73,7 +73,7 @@ final class StoreOpening {
   }
 
   /** Returns null for read access to read-only storage. */
-  private static @Nullable Session begin(StoreLocation location, Access access) throws IOException {
+  private static @Nullable Session begin(StoreBackend location, Access access) throws IOException {
     try {
       return location.coordination().begin();
     } catch (StoreFullException e) {
@@ -89,7 +89,7 @@ final class StoreOpening {
   }
 
   /** Reads the header or its copy; throws {@link NoSuchStoreException} if neither exists. */
-  static StoreHeader readHeader(StoreLocation location) throws IOException {
+  static StoreHeader readHeader(StoreBackend location) throws IOException {
     try {
       StoreHeader header = StoreHeaderFile.read(location.blobs());
       location.requireOwn(header.id());

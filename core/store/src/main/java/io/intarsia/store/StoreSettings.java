@@ -1,8 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.CopiedValue;
-
 /**
  * The settings of a store. Changing them does not affect stored data.
  *
@@ -56,11 +53,6 @@ public record StoreSettings(
   /** Enables frame checks. */
   public StoreSettings(StoreOptions options, GcPolicy gc) {
     this(options, gc, true, true);
-  }
-
-  /** The file of the settings and its copy. */
-  public static CopiedValue files(BlobStore blobs, StoreHeader header) {
-    return StoreSettingsFile.files(blobs, header);
   }
 
   /** The initial settings of a store. */

@@ -10,7 +10,7 @@ import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 
 /** The encoding of the settings. Specified in docs/internals/formats/store.md. */
-final class StoreSettingsFile {
+public final class StoreSettingsFile {
   static final String KEY = "settings";
   static final String COPY = "settings.copy";
   static final int LENGTH = 48;
@@ -42,7 +42,8 @@ final class StoreSettingsFile {
     return bytes == null ? StoreSettings.first(header) : decode(KEY, bytes, header);
   }
 
-  static CopiedValue files(BlobStore blobs, StoreHeader header) {
+  /** The file of the settings and its copy. */
+  public static CopiedValue files(BlobStore blobs, StoreHeader header) {
     return new CopiedValue(blobs, KEY, COPY, LENGTH, (file, bytes) -> decode(file, bytes, header));
   }
 

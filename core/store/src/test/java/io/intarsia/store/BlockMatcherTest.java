@@ -200,7 +200,7 @@ class BlockMatcherTest {
     create(OPTIONS, randomBytes(new Random(10), 40 * CHUNK + 5000), CHUNK);
     List<String> before = anchors();
     assertThat(before).hasSize(41);
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     assertThat(anchors()).isEqualTo(before);
   }
 

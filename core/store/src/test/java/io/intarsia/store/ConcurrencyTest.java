@@ -71,7 +71,7 @@ class ConcurrencyTest {
       check(store);
     }
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                 .damaged())
         .isEmpty();
   }

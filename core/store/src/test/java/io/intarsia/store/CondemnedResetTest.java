@@ -47,8 +47,8 @@ class CondemnedResetTest {
         TemporaryFile spooled = store.temporaryFile("image")) {
       assertThat(spooled.path()).doesNotExist();
       Files.write(directory.resolve(Condemned.KEY), new byte[5]);
-      CondemnedReset.run(StoreLocation.of(directory), StoreKeys.none());
-      RebuildIndex.run(StoreLocation.of(directory));
+      CondemnedReset.run(StoreBackend.of(directory), StoreKeys.none());
+      RebuildIndex.run(StoreBackend.of(directory));
     }
   }
 
@@ -60,7 +60,7 @@ class CondemnedResetTest {
     BlobStore blobs = new DirectoryBlobs(directory, "test");
     new Condemned(epoch, Map.of()).write(blobs);
     assertThatThrownBy(() -> Condemned.read(blobs)).isInstanceOf(DamagedException.class);
-    CondemnedReset.run(StoreLocation.of(directory), StoreKeys.none());
+    CondemnedReset.run(StoreBackend.of(directory), StoreKeys.none());
     assertThat(Condemned.read(blobs).epoch()).isEqualTo(1);
   }
 

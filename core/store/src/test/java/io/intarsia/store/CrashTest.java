@@ -42,7 +42,7 @@ class CrashTest {
     }
   }
 
-  private static void runUntilCrash(StoreLocation backend, ModelLibrary library) {
+  private static void runUntilCrash(StoreBackend backend, ModelLibrary library) {
     try (Store store = Store.open(backend, Access.WRITE, StoreKeys.none())) {
       library.checkIn(store, new Random(1));
       library.removeOne();
@@ -76,7 +76,7 @@ class CrashTest {
       library.check(store);
     }
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                 .damaged())
         .isEmpty();
     try (var left = Files.list(directory.resolve("tmp"))) {

@@ -69,7 +69,7 @@ class DamageTest {
   }
 
   private StoreVerifyResult verify() throws IOException {
-    return Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {});
+    return Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {});
   }
 
   @Test
@@ -78,11 +78,11 @@ class DamageTest {
     assertThat(result.damaged()).isEmpty();
     assertThat(result.checkedChunks()).isPositive();
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.quick(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.quick(), (done, of) -> {})
                 .damaged())
         .isEmpty();
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.sample(50), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.sample(50), (done, of) -> {})
                 .checkedChunks())
         .isBetween(1L, result.checkedChunks() - 1);
   }
@@ -102,7 +102,7 @@ class DamageTest {
     assertThat(packs).hasSize(1);
     StoreVerifyResult result =
         Verify.run(
-            StoreLocation.of(other),
+            StoreBackend.of(other),
             VerifyOptions.full(),
             (done, of) -> { // first called after the packs were listed
               try {
@@ -238,7 +238,7 @@ class DamageTest {
     StoreVerifyResult result = verify();
     assertThat(result.damaged()).isNotEmpty();
     assertThat(result.damaged()).allMatch(damage -> damage.lost().isEmpty());
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     try (Store store = Store.open(directory, Access.READ)) {
       library.check(store);
     }
@@ -255,7 +255,7 @@ class DamageTest {
         .isInstanceOf(DamagedException.class)
         .hasMessageContaining("intarsia rebuild index");
     assertThat(verify().damaged()).isNotEmpty();
-    RebuildIndex.RebuildResult result = RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.RebuildResult result = RebuildIndex.run(StoreBackend.of(directory));
     assertThat(result.unreadablePacks()).isEmpty();
     assertIntactAndComplete();
   }
@@ -273,7 +273,7 @@ class DamageTest {
             .hasMessageContaining("intarsia rebuild index");
       }
     }
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     assertIntactAndComplete();
   }
 
@@ -291,7 +291,7 @@ class DamageTest {
         fail("the segment came back");
       }
       Files.move(elsewhere, segment);
-      RebuildIndex.run(StoreLocation.of(directory));
+      RebuildIndex.run(StoreBackend.of(directory));
       assertIntactAndComplete();
     }
   }
@@ -314,7 +314,7 @@ class DamageTest {
         .isInstanceOf(DamagedException.class)
         .hasMessageStartingWith("index/")
         .hasMessageContaining("intarsia rebuild index");
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     assertIntactAndComplete();
   }
 

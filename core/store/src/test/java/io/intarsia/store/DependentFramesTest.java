@@ -134,7 +134,7 @@ class DependentFramesTest {
   }
 
   private StoreVerifyResult verify(VerifyOptions options) throws IOException {
-    return Verify.run(StoreLocation.of(directory), options, (done, of) -> {});
+    return Verify.run(StoreBackend.of(directory), options, (done, of) -> {});
   }
 
   private long packBytes() throws IOException {
@@ -305,7 +305,7 @@ class DependentFramesTest {
   @Test
   void verifyClassifiesOrphanedDeltasAsLeftovers() throws IOException {
     createLeftovers();
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     assertThat(verify(VerifyOptions.full()).damaged())
         .isNotEmpty()
         .allMatch(StoreVerifyResult.Damage::isLeftBehind);
@@ -316,7 +316,7 @@ class DependentFramesTest {
   @Test
   void leftoversAreLostOnlyUntilACheckInStoresThemAgain() throws IOException {
     createLeftovers();
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     List<StoreVerifyResult.Damage> found = verify(VerifyOptions.full()).damaged();
     List<Fingerprint> chunks = second.stream().map(Samples::fingerprint).toList();
     Fingerprint root;
@@ -392,7 +392,7 @@ class DependentFramesTest {
 
   /** The last pack holds objects, so all packs of chunks are recorded as intact. */
   private void interruptInLastPack(VerifyOptions options) throws IOException {
-    StoreLocation location = StoreLocation.of(directory);
+    StoreBackend location = StoreBackend.of(directory);
     AtomicInteger reports = new AtomicInteger();
     Verify.run(location, options, (_, _) -> reports.incrementAndGet());
     assertThatThrownBy(() ->
@@ -453,7 +453,7 @@ class DependentFramesTest {
     assertThat(unindexed).isNotEmpty();
     gc();
     assertThat(PackLayout.list(blobs)).containsAll(unindexed);
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     gc();
     assertAllReadable();
     assertThat(verify(VerifyOptions.full()).damaged()).isEmpty();
@@ -462,7 +462,7 @@ class DependentFramesTest {
   @Test
   void rebuiltIndexIncludesDependentFrames() throws IOException {
     createWithTwoVersions();
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     assertAllReadable();
     assertThat(checkIn(second, first)).isLessThan(4096);
     assertThat(verify(VerifyOptions.full()).damaged()).isEmpty();
@@ -474,7 +474,7 @@ class DependentFramesTest {
     for (Path pack : packsOf(first)) {
       Files.delete(pack);
     }
-    RebuildIndex.run(StoreLocation.of(directory));
+    RebuildIndex.run(StoreBackend.of(directory));
     removeFirst();
     assertThat(checkIn(second, second)).isGreaterThan(COUNT * 4096);
     assertAllReadable();

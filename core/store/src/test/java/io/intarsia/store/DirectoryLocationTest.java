@@ -20,7 +20,7 @@ class DirectoryLocationTest {
     Files.write(index.resolve("growing"), new byte[10]);
     Files.setLastModifiedTime(packs, FileTime.fromMillis(0));
     Files.setLastModifiedTime(index, FileTime.fromMillis(0));
-    StoreLocation location = new DirectoryLocation(root);
+    StoreBackend location = new DirectoryLocation(root);
     assertThat(location.storedBytes("")).isEqualTo(110);
 
     Files.write(index.resolve("growing"), new byte[20]);

@@ -21,7 +21,7 @@ final class FailingLocation extends ForwardingLocation {
    * @param completesLastOperation whether the fatal operation takes effect
    */
   FailingLocation(Path directory, long crashAfter, boolean completesLastOperation) {
-    super(StoreLocation.of(directory));
+    super(StoreBackend.of(directory));
     this.remainingOperations = crashAfter;
     this.completesLastOperation = completesLastOperation;
   }

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Delegates to another location; tests override individual methods. */
-abstract class ForwardingLocation implements StoreLocation {
-  private final StoreLocation location;
+abstract class ForwardingLocation implements StoreBackend {
+  private final StoreBackend location;
 
-  ForwardingLocation(StoreLocation location) {
+  ForwardingLocation(StoreBackend location) {
     this.location = location;
   }
 

@@ -93,12 +93,11 @@ class FullDiskTest {
       }
       library.check(store);
     }
-    assertThat(gc(StoreLocation.of(directory), library).blockedBytes()).isZero();
+    assertThat(gc(StoreBackend.of(directory), library).blockedBytes()).isZero();
     try (Store store = Store.open(directory, Access.WRITE)) {
       library.check(store);
     }
-    assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+    assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .isEmpty();
   }
 
@@ -167,7 +166,7 @@ class FullDiskTest {
     return library;
   }
 
-  private static StoreGcResult gc(StoreLocation disk, ModelLibrary library) throws IOException {
+  private static StoreGcResult gc(StoreBackend disk, ModelLibrary library) throws IOException {
     try (Store store = Store.open(disk, Access.WRITE, StoreKeys.none())) {
       return Gc.run(store, library);
     }
@@ -194,7 +193,7 @@ class FullDiskTest {
     private long capacity;
 
     SmallDisk(Path directory, long capacity) {
-      super(StoreLocation.of(directory));
+      super(StoreBackend.of(directory));
       this.directory = directory;
       this.capacity = capacity;
     }

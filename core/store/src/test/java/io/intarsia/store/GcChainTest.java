@@ -88,7 +88,7 @@ class GcChainTest {
         }
       }
       assertThat(
-              Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+              Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
           .isEmpty();
     }
 

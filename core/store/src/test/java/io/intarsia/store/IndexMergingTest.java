@@ -52,7 +52,7 @@ class IndexMergingTest {
     }
     assertThat(segments(directory)).isLessThan(MERGE_THRESHOLD);
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                 .damaged())
         .isEmpty();
   }
@@ -83,7 +83,7 @@ class IndexMergingTest {
       }
       assertThat(segments(directory)).isLessThan(MERGE_THRESHOLD);
       assertThat(
-              Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+              Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                   .damaged())
           .isEmpty();
     }

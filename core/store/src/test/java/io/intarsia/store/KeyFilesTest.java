@@ -50,12 +50,12 @@ class KeyFilesTest {
 
   private Path create(String name) throws IOException {
     Path created = temporary.resolve(name);
-    Store.createEncrypted(StoreLocation.of(created), Samples.SMALL, KEY.secret()).store().close();
+    Store.createEncrypted(StoreBackend.of(created), Samples.SMALL, KEY.secret()).store().close();
     return created;
   }
 
   private Store open(Access access) throws IOException {
-    return Store.open(StoreLocation.of(directory), access, KEY);
+    return Store.open(StoreBackend.of(directory), access, KEY);
   }
 
   private void rotate() throws IOException {
@@ -73,13 +73,13 @@ class KeyFilesTest {
   }
 
   private List<String> damaged() throws IOException {
-    return StoreKeys.open(StoreLocation.of(directory), KEY).check().stream()
+    return StoreKeys.open(StoreBackend.of(directory), KEY).check().stream()
         .map(DamagedException::file)
         .toList();
   }
 
   private List<String> repair() throws IOException {
-    return StoreKeys.open(StoreLocation.of(directory), KEY)
+    return StoreKeys.open(StoreBackend.of(directory), KEY)
         .repair(new DirectoryBlobs(directory, "test"), new LocalCoordination(directory));
   }
 
@@ -118,7 +118,7 @@ class KeyFilesTest {
     assertReadable();
     assertThat(keys).hasBinaryContent(beforeRotation);
     assertThat(copy).hasBinaryContent(afterRotation);
-    assertThat(StoreKeys.open(StoreLocation.of(directory), KEY).check())
+    assertThat(StoreKeys.open(StoreBackend.of(directory), KEY).check())
         .singleElement()
         .satisfies(damage -> assertThat(damage).hasMessageContaining("older than its copy"));
     assertThat(repair()).containsExactly("keys");
@@ -132,7 +132,7 @@ class KeyFilesTest {
     Files.write(keys, beforeRotation);
     rotate();
     assertReadable();
-    assertThat(((KeyRing) StoreKeys.open(StoreLocation.of(directory), KEY)).epoch()).isEqualTo(3);
+    assertThat(((KeyRing) StoreKeys.open(StoreBackend.of(directory), KEY)).epoch()).isEqualTo(3);
     assertThat(copy).hasSameBinaryContentAs(keys);
   }
 

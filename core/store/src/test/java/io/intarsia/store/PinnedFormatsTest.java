@@ -71,7 +71,7 @@ class PinnedFormatsTest {
       assertThat(store.records().read(1)).containsExactly(1, 2, 3);
     }
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                 .damaged())
         .isEmpty();
   }

@@ -71,7 +71,7 @@ class ReadCacheTest {
   private Store store;
 
   private void create(boolean isEncrypted) throws IOException {
-    StoreLocation location = StoreLocation.of(directory.resolve("store"));
+    StoreBackend location = StoreBackend.of(directory.resolve("store"));
     Secret key = Secret.of("01".repeat(32).getBytes(StandardCharsets.US_ASCII));
     store =
         isEncrypted
@@ -271,7 +271,7 @@ class ReadCacheTest {
   void admitsTheLargeFramesOfAVmAtOnce() throws IOException {
     store =
         Store.create(
-            StoreLocation.of(directory.resolve("store")),
+            StoreBackend.of(directory.resolve("store")),
             new StoreOptions(4 << 10, 2 << 20, 8 << 20, 3));
     addPack(CHUNKS);
     addPack(CHUNKS);

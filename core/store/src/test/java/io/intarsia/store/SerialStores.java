@@ -25,7 +25,7 @@ public final class SerialStores {
 
   private static final class SerialLocation extends ForwardingLocation {
     SerialLocation(Path directory) {
-      super(StoreLocation.of(directory));
+      super(StoreBackend.of(directory));
     }
 
     @Override

@@ -47,7 +47,7 @@ class SettingsTest {
             true);
     change(changed);
     assertThat(settings()).isEqualTo(changed);
-    assertThat(Store.header(StoreLocation.of(directory)).options()).isEqualTo(Samples.SMALL);
+    assertThat(Store.header(StoreBackend.of(directory)).options()).isEqualTo(Samples.SMALL);
   }
 
   @Test

@@ -81,8 +81,7 @@ class SmallFramesTest {
   }
 
   private void assertIntact() throws IOException {
-    assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+    assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .isEmpty();
   }
 

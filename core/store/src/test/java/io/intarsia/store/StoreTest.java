@@ -118,7 +118,7 @@ class StoreTest {
       assertThat(store.reader().readObject(object.fingerprint())).isEqualTo(object);
     }
     assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {})
+            Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (done, of) -> {})
                 .damaged())
         .isEmpty();
   }
@@ -212,7 +212,7 @@ class StoreTest {
   void createsStoreOnceWithChosenOptions() throws IOException {
     Store.create(directory, StoreOptions.ofChunkSize(4 << 20)).close();
     assertThat(Store.exists(directory)).isTrue();
-    StoreHeader header = Store.header(StoreLocation.of(directory));
+    StoreHeader header = Store.header(StoreBackend.of(directory));
     assertThat(header.chunkSize()).isEqualTo(4 << 20);
     assertThat(header.options().frameSize()).isEqualTo(4 << 20);
     assertThat(Files.getPosixFilePermissions(directory))
@@ -241,7 +241,7 @@ class StoreTest {
       assertThatThrownBy(() -> kept[0].restore(1, new byte[1]))
           .isInstanceOf(IllegalStateException.class);
     }
-    assertThat(Store.records(StoreLocation.of(directory), StoreKeys.none(), _ -> {}).last())
+    assertThat(Store.records(StoreBackend.of(directory), StoreKeys.none(), _ -> {}).last())
         .isEqualTo(1);
   }
 

@@ -36,7 +36,7 @@ class VerifyResumeTest {
   }
 
   private StoreVerifyResult verify(VerifyOptions options) throws IOException {
-    return Verify.run(StoreLocation.of(directory), options, (done, of) -> {});
+    return Verify.run(StoreBackend.of(directory), options, (done, of) -> {});
   }
 
   private long bytes(String part) throws IOException {
@@ -56,7 +56,7 @@ class VerifyResumeTest {
     long before = bytes("index") + bytes("records") + bytes("packs") / 2;
     assertThatThrownBy(() ->
             Verify.run(
-                StoreLocation.of(directory),
+                StoreBackend.of(directory),
                 ALL,
                 (done, of) -> {
                   if (done > before) {

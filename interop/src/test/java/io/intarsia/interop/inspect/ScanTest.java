@@ -7,6 +7,7 @@ import io.intarsia.interop.Images;
 import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class ScanTest {
   void storesFindings() throws IOException {
     scan("grep -l rare");
     try (Library library = Libraries.open(cli.store())) {
-      assertThat(Libraries.findings(library).list())
+      assertThat(LocalServices.of(library).findings().list())
           .map(found -> found.image() + " " + found.scanner() + " " + found.count())
           .containsExactly("disk grep 3");
     }

@@ -9,7 +9,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.search.FileConditions;
 import io.intarsia.library.search.SearchQuery;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -204,7 +204,7 @@ class SearchIndexTest {
     cli.good("reindex", "--text");
     cli.good("access", "second", "--grant", "reader.test:read");
     Principal reader = new Principal("reader.test", Set.of(), false);
-    try (Library library = Libraries.open(StoreLocation.of(cli.store()), KeySource.NONE, reader)) {
+    try (Library library = Libraries.open(StoreBackend.of(cli.store()), KeySource.NONE, reader)) {
       assertThat(found(library, "onlythefirst")).isEmpty();
       assertThat(found(library, "line")).isNotEmpty().containsOnly("second");
       SearchQuery all = query(null);

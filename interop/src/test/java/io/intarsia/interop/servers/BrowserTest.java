@@ -10,6 +10,7 @@ import io.intarsia.interop.Served;
 import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BootOutput;
@@ -101,7 +102,7 @@ class BrowserTest {
           new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, null)), files, null),
           request,
           Progress.none());
-      library
+      LibraryServices.of(library)
           .backups()
           .report(
               new BackupAttempt(
@@ -116,7 +117,7 @@ class BrowserTest {
                   75_000,
                   2048));
       BootOutput output = new BootOutput("Kernel panic", new byte[1]);
-      library
+      LibraryServices.of(library)
           .backups()
           .record(
               "base",
@@ -127,7 +128,7 @@ class BrowserTest {
                   BackupCheck.Outcome.FAILED,
                   "",
                   output));
-      library.backups().recordRun(failedRun());
+      LibraryServices.of(library).backups().recordRun(failedRun());
     }
   }
 

@@ -13,7 +13,7 @@ import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -173,7 +173,7 @@ class StoredWhileWrittenTest {
       files.close(file);
       storer.store(node);
       directory.checkpoints().unusedFiles().delete();
-      stored[i] = StoreLocation.of(library.directory()).storedBytes("packs/");
+      stored[i] = StoreBackend.of(library.directory()).storedBytes("packs/");
     }
     assertThat(stored[0]).isGreaterThan(bytes.length);
     assertThat(stored[1] - stored[0]).isLessThan(bytes.length / 20);

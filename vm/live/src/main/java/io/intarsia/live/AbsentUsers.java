@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * reconnects only at a disk's next request. Reads the records at most once. Not thread-safe.
  */
 final class AbsentUsers {
-  private final Library library;
+  private final LibraryServices library;
   private @Nullable List<ClientFile> clients;
   private @Nullable LiveOrigins origins;
 
-  AbsentUsers(Library library) {
+  AbsentUsers(LibraryServices library) {
     this.library = library;
   }
 

@@ -2,7 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class AutoCommits implements AutoCloseable {
    * @param vms the names of the live images that each connected VM has open
    */
   public static AutoCommits start(
-      Library library,
+      LibraryServices library,
       LiveImages images,
       Duration interval,
       Supplier<Collection<Set<String>>> vms,

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -26,7 +26,7 @@ final class Commit {
    *     gives its own warnings
    */
   static @Nullable CheckInResult run(
-      Library library,
+      LibraryServices library,
       SealedImage sealed,
       CommitRequest commit,
       boolean isTemporary,
@@ -44,7 +44,11 @@ final class Commit {
 
   /** Only stores the version. */
   static CheckInResult store(
-      Library library, LiveRecord live, LayerStack disk, CommitRequest commit, Progress progress)
+      LibraryServices library,
+      LiveRecord live,
+      LayerStack disk,
+      CommitRequest commit,
+      Progress progress)
       throws IOException {
     LiveRecord.Base base = live.base();
     // Read after sealing: whoever else has written to these layers has deleted the mark before.
@@ -67,7 +71,7 @@ final class Commit {
 
   /** Adds the warnings about what the version displaces, unless it continues an earlier commit. */
   private static CheckInResult withWarnings(
-      Library library, LiveRecord live, CheckInResult result) {
+      LibraryServices library, LiveRecord live, CheckInResult result) {
     LiveRecord.Base base = live.base();
     if (base != null && base.image().equals(result.image()) && live.wasCommitted()) {
       return result;
@@ -104,7 +108,7 @@ final class Commit {
 
   /** The backing version by name, since other versions may share its disk; null if removed. */
   private static @Nullable ImageReference backingVersion(
-      Library library, LiveRecord.@Nullable Base base) throws IOException {
+      LibraryServices library, LiveRecord.@Nullable Base base) throws IOException {
     if (base == null
         || library.list().stream().noneMatch(each -> each.name().equals(base.image()))) {
       return null;
@@ -116,7 +120,7 @@ final class Commit {
         .orElse(null);
   }
 
-  private static String defaultImage(Library library, LiveRecord live) throws IOException {
+  private static String defaultImage(LibraryServices library, LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
     if (live.formerName() != null) {
       return live.name(); // separate from the versions of the live image that took over

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class CommitJobs {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-  private final Library library;
+  private final LibraryServices library;
   private final LiveImages images;
   private final LiveDirectory directory;
   private final Consumer<String> warnings;
@@ -47,7 +47,7 @@ final class CommitJobs {
     }
   }
 
-  CommitJobs(Library library, LiveImages images, Consumer<String> warnings) {
+  CommitJobs(LibraryServices library, LiveImages images, Consumer<String> warnings) {
     this.library = library;
     this.images = images;
     this.directory = new LiveDirectory(library.directory());

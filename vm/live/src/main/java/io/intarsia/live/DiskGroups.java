@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.overlay.LayerStack;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** Keeps the bases of a VM's disks at one instant, from which another host can resume it. */
 final class DiskGroups {
-  private final Library library;
+  private final LibraryServices library;
   private final LiveDirectory directory;
   private final Supplier<PrivateCommit> commits;
   private volatile Supplier<Collection<Set<String>>> vms = List::of;
@@ -26,7 +26,7 @@ final class DiskGroups {
     LayerStack take(LayeredDisk disk, LiveRecord live) throws IOException;
   }
 
-  DiskGroups(Library library, Supplier<PrivateCommit> commits) {
+  DiskGroups(LibraryServices library, Supplier<PrivateCommit> commits) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
     this.commits = commits;

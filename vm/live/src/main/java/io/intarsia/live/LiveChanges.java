@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.RangeList;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.overlay.WrittenRanges;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.Objects;
  *
  * @param live as it was recorded before the moment of interest
  */
-public record LiveChanges(Library library, LiveRecord live) {
+public record LiveChanges(LibraryServices library, LiveRecord live) {
   /** Whether a process on this host has it open. */
   public boolean isOpen() throws IOException {
     return LiveLock.isTaken(directory().of(live));

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * process share one disk. Thread-safe.
  */
 public final class LiveImages implements LiveService {
-  private final Library library;
+  private final LibraryServices library;
   private final LiveDirectory directory;
   private final LiveStates states;
   private final OverlayReporter reporter;
@@ -62,8 +63,8 @@ public final class LiveImages implements LiveService {
   /** Closed when this host stops serving live images. */
   private @Nullable Closeable presence;
 
-  public LiveImages(Library library) {
-    this.library = library;
+  public LiveImages(Library opened) {
+    this.library = LibraryServices.of(opened);
     this.directory = new LiveDirectory(library.directory());
     this.states = new LiveStates(library);
     this.reporter = new OverlayReporter(library);

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
@@ -23,10 +23,10 @@ public final class LiveStates {
   /** A host that reports at all does so several times within this period. */
   private static final Duration FRESH = Duration.ofSeconds(30);
 
-  private final Library library;
+  private final LibraryServices library;
   private final LiveDirectory directory;
 
-  public LiveStates(Library library) {
+  public LiveStates(LibraryServices library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
   }

@@ -2,7 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
@@ -28,14 +28,14 @@ import java.util.function.Consumer;
 public final class LiveWatch implements Closeable {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  private final Library library;
+  private final LibraryServices library;
   private final Consumer<String> warnings;
   private final OverlayReporter reporter;
   private final Closeable presence;
   private final CountDownLatch closing = new CountDownLatch(1);
   private List<String> warned = List.of();
 
-  private LiveWatch(Library library, Consumer<String> warnings) throws IOException {
+  private LiveWatch(LibraryServices library, Consumer<String> warnings) throws IOException {
     this.library = library;
     this.warnings = warnings;
     this.reporter = new OverlayReporter(library);

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.IoAction;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
 import io.intarsia.library.live.MovedDisk;
@@ -11,11 +11,11 @@ import java.util.List;
 
 /** Changes the host of live images whose writes are all committed. Thread-safe. */
 public final class Moves {
-  private final Library library;
+  private final LibraryServices library;
   private final LiveDirectory directory;
   private final OverlayReporter reporter;
 
-  public Moves(Library library) {
+  public Moves(LibraryServices library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
     this.reporter = new OverlayReporter(library);

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
@@ -11,7 +11,7 @@ import java.io.IOException;
 /**
  * Commits a live image that is not open. It reads sealed layers only, so a VM may start meanwhile.
  */
-record OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase rebase)
+record OfflineCommit(LibraryServices library, LiveRecord live, LayerStack disk, Rebase rebase)
     implements SealedImage {
   @FunctionalInterface
   interface Rebase {
@@ -20,7 +20,11 @@ record OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase r
 
   /** Opens the sealed layers, which are those before {@code nextLayer}. */
   static OfflineCommit of(
-      Library library, LiveDirectory directory, LiveRecord live, int nextLayer, Rebase rebase)
+      LibraryServices library,
+      LiveDirectory directory,
+      LiveRecord live,
+      int nextLayer,
+      Rebase rebase)
       throws IOException {
     byte[] key = library.liveRecords().key(live);
     LayerStack disk =

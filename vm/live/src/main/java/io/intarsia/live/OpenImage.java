@@ -2,7 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A live image that this process has open, and the users that share it. Thread-safe. */
 final class OpenImage {
-  private final Library library;
+  private final LibraryServices library;
   private final LiveLock lock;
   private final Closeable use;
   private final LayeredDisk disk;
@@ -34,7 +34,7 @@ final class OpenImage {
   private boolean isAnnounced;
 
   private OpenImage(
-      Library library,
+      LibraryServices library,
       LiveRecord live,
       LiveLock lock,
       Closeable use,
@@ -50,7 +50,7 @@ final class OpenImage {
 
   /** Throws {@link LiveInUseException} if another process has it open. */
   static OpenImage open(
-      Library library, LiveDirectory directory, DiskGroups groups, LiveRecord found)
+      LibraryServices library, LiveDirectory directory, DiskGroups groups, LiveRecord found)
       throws IOException {
     LiveLock lock = LiveLock.take(directory.of(found), found.name());
     try {
@@ -68,7 +68,7 @@ final class OpenImage {
   }
 
   private static OpenImage open(
-      Library library,
+      LibraryServices library,
       LiveDirectory directory,
       DiskGroups groups,
       LiveRecord found,
@@ -113,7 +113,7 @@ final class OpenImage {
   }
 
   /** The backing disk of a live image; empty if it has none. */
-  static ByteSource base(Library library, LiveRecord live) throws IOException {
+  static ByteSource base(LibraryServices library, LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
     return base == null
         ? new MemorySource(live.name(), new byte[0])

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The uncommitted writes on this host that have lost their live image. They can be listed,
  * committed and discarded, but not opened, because gc no longer keeps their base.
  */
-record Orphans(Library library, LiveDirectory directory) {
+record Orphans(LibraryServices library, LiveDirectory directory) {
   List<OrphanedOverlay> list() throws IOException {
     List<OrphanedOverlay> written = new ArrayList<>();
     if (library.liveRecords().host() != null) {

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayFiles;
@@ -32,7 +32,7 @@ final class OverlayReporter {
   /** Heartbeats spend at most 1/n of the time on an overlay that keeps changing. */
   private static final int PAUSE_FACTOR = 400;
 
-  private final Library library;
+  private final LibraryServices library;
   private final LiveDirectory directory;
   private final Map<Long, Measurement> slow = new ConcurrentHashMap<>();
 
@@ -46,7 +46,7 @@ final class OverlayReporter {
     }
   }
 
-  OverlayReporter(Library library) {
+  OverlayReporter(LibraryServices library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
   }

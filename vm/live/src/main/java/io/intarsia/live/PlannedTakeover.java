@@ -2,7 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A takeover for which the node of the live image's host first commits all writes. */
-record PlannedTakeover(Library library) {
+record PlannedTakeover(LibraryServices library) {
   /** The commit may have to upload a whole disk. */
   private static final Duration COMMIT_TIMEOUT = Duration.ofHours(12);
 

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.IoFunction;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.CutDisk;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.overlay.LayerStack;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * running it again stores the same cut, so that an outage does not add a layer for each attempt.
  */
 final class PrivateCommit {
-  private final Library library;
+  private final LibraryServices library;
   private final IoFunction<LiveRecord, OpenImage> enter;
   private final DiskGroups groups;
   private final List<OpenImage> images = new ArrayList<>();
@@ -32,7 +32,8 @@ final class PrivateCommit {
   /**
    * @param enter opens a live image, or adds a user to it
    */
-  PrivateCommit(Library library, DiskGroups groups, IoFunction<LiveRecord, OpenImage> enter) {
+  PrivateCommit(
+      LibraryServices library, DiskGroups groups, IoFunction<LiveRecord, OpenImage> enter) {
     this.library = library;
     this.groups = groups;
     this.enter = enter;

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
@@ -17,14 +17,15 @@ import java.nio.channels.SocketChannel;
 
 /** A commit of a live image that another process has open, and may write to meanwhile. */
 record RemoteCommit(
-    Library library,
+    LibraryServices library,
     LiveDirectory directory,
     LiveRecord live,
     SocketChannel channel,
     LayerStack disk)
     implements SealedImage {
   /** Asks the owner to seal the live image, and opens the sealed layers. */
-  static RemoteCommit begin(Library library, LiveDirectory directory, String name, Owner owner)
+  static RemoteCommit begin(
+      LibraryServices library, LiveDirectory directory, String name, Owner owner)
       throws IOException {
     SocketChannel channel = connect(name, owner);
     try {

@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.FileTrees;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -52,7 +52,8 @@ public final class VmMarker implements Closeable {
   }
 
   /** Marks a live image that this process has open, until the result is closed. */
-  public static VmMarker create(Library library, String name, Path vmDirectory) throws IOException {
+  public static VmMarker create(LibraryServices library, String name, Path vmDirectory)
+      throws IOException {
     Path live = directory(library, name);
     deleteFiles(live);
     DirectoryOwner.give(Files.createFile(State.BOOTING.file(live)));
@@ -97,13 +98,13 @@ public final class VmMarker implements Closeable {
   }
 
   /** The directory of the VM that this user runs on a live image; null if there is none. */
-  public static @Nullable Path find(Library library, String name) throws IOException {
+  public static @Nullable Path find(LibraryServices library, String name) throws IOException {
     Path live = directory(library, name);
     return isRunning(live) ? vmDirectory(live) : null;
   }
 
   /** Whether any user runs a VM on a live image. */
-  public static boolean isRunning(Library library, String name) throws IOException {
+  public static boolean isRunning(LibraryServices library, String name) throws IOException {
     return isRunning(directory(library, name));
   }
 
@@ -159,7 +160,7 @@ public final class VmMarker implements Closeable {
   }
 
   /** The directory of a live image, which has its marker and its {@link VmOptionsFile}. */
-  public static Path directory(Library library, String name) throws IOException {
+  public static Path directory(LibraryServices library, String name) throws IOException {
     return new LiveDirectory(library.directory()).of(library.liveRecords().find(name));
   }
 }

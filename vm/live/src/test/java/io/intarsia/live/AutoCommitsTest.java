@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -35,14 +35,17 @@ class AutoCommitsTest {
   private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger calls = new AtomicInteger();
   private volatile boolean isDown;
-  private Library library;
+  private LibraryServices library;
   private LiveImages images;
   private CommitJobs jobs;
   private CommitSchedule schedule;
 
   @BeforeEach
   void start() throws IOException {
-    library = watched(Library.class, Libraries.create(home.resolve("store"), 4096));
+    library =
+        watched(
+            LibraryServices.class,
+            LibraryServices.of(Libraries.create(home.resolve("store"), 4096)));
     images = new LiveImages(library);
     for (String name : List.of("root", "data", "other")) {
       images.createEmpty(name, 50_000);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
@@ -35,8 +35,8 @@ class DiskGroupsTest {
   @TempDir Path home = Path.of("");
 
   private SharedStore store;
-  private Library first;
-  private Library second;
+  private LibraryServices first;
+  private LibraryServices second;
   private LiveImages onFirst;
   private LiveImages onSecond;
 
@@ -44,8 +44,8 @@ class DiskGroupsTest {
   void start() throws IOException {
     Path file = Files.write(home.resolve("disk"), new byte[BYTES]);
     store = new SharedStore(home, CheckInRequest.of(file, "web"));
-    first = store.open("first");
-    second = store.open("second");
+    first = LibraryServices.of(store.open("first"));
+    second = LibraryServices.of(store.open("second"));
     onFirst = new LiveImages(first);
     onSecond = new LiveImages(second);
     onFirst.create("root", new ImageReference("web", 1), null, null);

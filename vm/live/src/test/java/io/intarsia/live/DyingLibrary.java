@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecords;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -24,7 +25,7 @@ final class DyingLibrary {
   }
 
   Library of(Library library) {
-    return wrap(Library.class, library);
+    return wrap(LibraryServices.class, LibraryServices.of(library));
   }
 
   private <T> T wrap(Class<T> type, T target) {

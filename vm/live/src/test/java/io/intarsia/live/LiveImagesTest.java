@@ -8,6 +8,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -150,7 +151,7 @@ class LiveImagesTest {
             }
             return result;
           };
-      Class<?>[] types = {Library.class};
+      Class<?>[] types = {LibraryServices.class};
       Object recorded = Proxy.newProxyInstance(Library.class.getClassLoader(), types, recording);
       try (LiveImages images = new LiveImages((Library) recorded)) {
         images.create("next", new ImageReference("web", 1), null, null);
@@ -223,7 +224,7 @@ class LiveImagesTest {
           };
       Object watched =
           Proxy.newProxyInstance(
-              Library.class.getClassLoader(), new Class<?>[] {Library.class}, watch);
+              Library.class.getClassLoader(), new Class<?>[] {LibraryServices.class}, watch);
       try (LiveImages committing = new LiveImages((Library) watched)) {
         assertThat(committing.commit("vm", null, null, Progress.none())).isNotNull();
       }

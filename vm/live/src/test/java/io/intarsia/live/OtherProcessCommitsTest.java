@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,14 +56,16 @@ class OtherProcessCommitsTest {
 
   @Test
   void aCommandWaitsForTheCommitOfAVmThatHasShutDown() throws Exception {
-    Path cut = store.resolve("live/" + library.liveRecords().find("vm").id() + "/layers/1");
+    Path cut =
+        store.resolve(
+            "live/" + LibraryServices.of(library).liveRecords().find("vm").id() + "/layers/1");
     FutureTask<Boolean> commit =
         new FutureTask<>(() -> {
           images.commitPrivately(List.of("vm"));
           return true;
         });
     try (Coordination.Held _ =
-        StoreLocation.of(store).coordination().lock(Coordination.Lock.COMMIT)) {
+        StoreBackend.of(store).coordination().lock(Coordination.Lock.COMMIT)) {
       try (WritableDisk _ = written("vm")) {
         new Thread(commit).start();
         while (!Files.exists(cut) && !commit.isDone()) {
@@ -78,7 +81,9 @@ class OtherProcessCommitsTest {
   @Test
   void aDiskIsNotCommittedWithoutTheOthersOfItsVm() throws Exception {
     images.createEmpty("data", 8192);
-    library.liveRecords().group(library.liveRecords().list());
+    LibraryServices.of(library)
+        .liveRecords()
+        .group(LibraryServices.of(library).liveRecords().list());
     written("vm").close();
     written("data").close();
     assertThat(other.run(store, "hold")).isEqualTo("opened");

@@ -6,7 +6,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.Reserve;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.Secret;
@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** An encrypted store shared by several hosts, each of which also has a local directory. */
 final class SharedStore {
   private final Path home;
-  private final StoreLocation store;
+  private final StoreBackend store;
   private final byte[] key = new byte[40];
   private final Set<String> present = ConcurrentHashMap.newKeySet();
 
@@ -33,7 +33,7 @@ final class SharedStore {
   /** Creates the store and checks in the image. */
   SharedStore(Path home, CheckInRequest image) throws IOException {
     this.home = home;
-    this.store = StoreLocation.of(home.resolve("store"));
+    this.store = StoreBackend.of(home.resolve("store"));
     new Random(1).nextBytes(key);
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
@@ -59,7 +59,7 @@ final class SharedStore {
         new Host(host, directory), () -> Secret.of(key.clone()), Principal.ofProcess());
   }
 
-  private final class Host implements StoreLocation, StoreHost {
+  private final class Host implements StoreBackend, StoreHost {
     private final String name;
     private final Path directory;
 

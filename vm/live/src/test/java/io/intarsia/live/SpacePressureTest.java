@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class SpacePressureTest {
         quiet.write(MIB, new byte[1], 0, 1);
         assertThat(new SpacePressure(directory, () -> 5 * MIB).due(images.inUse())).isEmpty();
         assertThat(new SpacePressure(directory, () -> 4 * MIB).due(images.inUse()))
-            .containsExactly(library.liveRecords().find("busy").id());
+            .containsExactly(LibraryServices.of(library).liveRecords().find("busy").id());
       }
     }
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.progress.Progress;
@@ -27,16 +27,16 @@ class TakeOverTest {
   /** Two hosts that share a store; the first one has a live image. */
   private static final class Hosts implements AutoCloseable {
     final SharedStore store;
-    final Library first;
-    final Library second;
+    final LibraryServices first;
+    final LibraryServices second;
     final LiveImages onFirst;
     final LiveImages onSecond;
 
     Hosts(Path home) throws IOException {
       Path file = Files.write(home.resolve("disk"), new byte[20_000]);
       store = new SharedStore(home, CheckInRequest.of(file, "web"));
-      first = store.open("first");
-      second = store.open("second");
+      first = LibraryServices.of(store.open("first"));
+      second = LibraryServices.of(store.open("second"));
       onFirst = new LiveImages(first);
       onSecond = new LiveImages(second);
       onFirst.create("vm", new ImageReference("web", 1), null, null);
@@ -51,7 +51,7 @@ class TakeOverTest {
     }
   }
 
-  private static int firstByte(Library library, String image) throws IOException {
+  private static int firstByte(LibraryServices library, String image) throws IOException {
     try (ByteSource disk = library.openDisk(ImageReference.parse(image), 0)) {
       return disk.read(0, 1)[0];
     }

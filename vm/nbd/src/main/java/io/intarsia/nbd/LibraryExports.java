@@ -2,7 +2,7 @@ package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LibraryExports implements Exports {
   private static final String LIVE = "live/";
 
-  private final Library library;
+  private final LibraryServices library;
   private final LiveImages live;
   private final @Nullable NodeDisks node;
   private final List<String> only;
@@ -42,14 +42,18 @@ public final class LibraryExports implements Exports {
 
   /** Offers the exports in {@code only}, or everything if that is empty. */
   public LibraryExports(
-      Library library, LiveImages live, List<String> only, boolean areReadOnly, boolean admitOne)
+      LibraryServices library,
+      LiveImages live,
+      List<String> only,
+      boolean areReadOnly,
+      boolean admitOne)
       throws LibraryException {
     this(library, live, null, only, areReadOnly, admitOne);
   }
 
   /** With a {@code node}, the live images of other hosts can be opened too. */
   public LibraryExports(
-      Library library,
+      LibraryServices library,
       LiveImages live,
       @Nullable NodeDisks node,
       List<String> only,

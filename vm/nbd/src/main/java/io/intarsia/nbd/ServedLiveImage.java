@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.client.ClientFile;
@@ -15,7 +15,7 @@ public final class ServedLiveImage {
   private ServedLiveImage() {}
 
   /** Where the servers of a writable store record their clients. */
-  public static Path clientDirectory(Library library) {
+  public static Path clientDirectory(LibraryServices library) {
     return ClientFile.directory(library.directory());
   }
 
@@ -23,8 +23,8 @@ public final class ServedLiveImage {
    * The live image that a process got when it asked a Unix socket for an export. Null if it got
    * another kind of disk, or if no server of this store has served it.
    */
-  public static @Nullable LiveRecord find(Library library, Path socket, String export, long pid)
-      throws IOException {
+  public static @Nullable LiveRecord find(
+      LibraryServices library, Path socket, String export, long pid) throws IOException {
     Peer peer = Peer.ofLocal(socket, pid);
     if (peer.process().isEmpty()) {
       return null;

@@ -16,7 +16,7 @@ import io.intarsia.mirror.read.MirrorLocation;
 import io.intarsia.mirror.read.MirrorSource;
 import io.intarsia.mirror.read.Patience;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.Blobs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +111,7 @@ public final class MirrorOpening {
       MirrorAddress address, Path state, Map<String, String> environment) throws IOException {
     if (namedState(address) == null) {
       Blobs.write(
-          StoreLocation.of(state).blobs(UUID.randomUUID().toString()),
+          StoreBackend.of(state).blobs(UUID.randomUUID().toString()),
           MirrorAddress.FILE,
           (address.text() + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -9,7 +9,7 @@ import io.intarsia.command.table.CommandType;
 import io.intarsia.command.table.JvmProfile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.mirror.read.MirrorLocation;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class StoreLocator implements Intarsia.Locator {
   }
 
   @Override
-  public StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
+  public StoreBackend find(MirrorAddress mirror, Intarsia program) throws IOException {
     mirrors.add(
         MirrorOpening.open(
             mirror, caller == null ? program : caller, program.streams().environment()));
@@ -59,7 +59,7 @@ public final class StoreLocator implements Intarsia.Locator {
    * @param program its environment provides any credentials that are not in the cluster file
    */
   @Override
-  public StoreLocation find(Path named, Intarsia program) throws IOException {
+  public StoreBackend find(Path named, Intarsia program) throws IOException {
     MirrorAddress mirror = MirrorAddress.parse(named.toAbsolutePath().toString());
     if (mirror != null) {
       throw new LibraryException(mirror.refusal("this command"));
@@ -74,7 +74,7 @@ public final class StoreLocator implements Intarsia.Locator {
       throw new LibraryException(
           "cluster file '" + named + "' does not exist; see docs/guides/cluster.md for an example");
     }
-    return StoreLocation.of(named);
+    return StoreBackend.of(named);
   }
 
   /**

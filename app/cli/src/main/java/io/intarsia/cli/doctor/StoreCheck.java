@@ -1,11 +1,12 @@
 package io.intarsia.cli.doctor;
 
+import io.intarsia.bytes.file.HostFileSystem;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.error.NoSuchStoreException;
@@ -37,7 +38,7 @@ record StoreCheck(Intarsia program) {
       }
     }
     Path named = program.stores().storeDirectory();
-    StoreLocation location = program.stores().place(named);
+    StoreBackend location = program.stores().place(named);
     if (!location.exists()) {
       return missing(named);
     }
@@ -116,7 +117,7 @@ record StoreCheck(Intarsia program) {
     } else if (fileSystem.getUsableSpace() < LOW_BYTES) {
       return Finding.warning(found + " is almost full", reclaim);
     }
-    String shared = Libraries.sharedFileSystem(store);
+    String shared = HostFileSystem.sharedName(store);
     return shared == null
         ? Finding.ok(found)
         : Finding.warning(

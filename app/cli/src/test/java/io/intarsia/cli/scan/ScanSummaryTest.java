@@ -51,7 +51,7 @@ class ScanSummaryTest {
           LibraryServices remote = RemoteLibrary.open(socket)) {
         tally.report(remote, "", Assertions::fail);
       }
-      assertThat(Libraries.findings(library).list())
+      assertThat(LocalServices.of(library).findings().list())
           .map(ScanFindings::count)
           .containsExactly(2500, 90_000);
     }

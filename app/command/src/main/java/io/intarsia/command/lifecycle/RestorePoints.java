@@ -1,6 +1,6 @@
 package io.intarsia.command.lifecycle;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupImages;
 import io.intarsia.library.backup.BackupStatus;
@@ -31,14 +31,14 @@ public final class RestorePoints {
   private static final Comparator<VersionSummary> BY_TIME =
       Comparator.comparing(version -> Instant.parse(version.created()));
 
-  private final Library library;
+  private final LibraryServices library;
   private final BackupImages backupImages;
   private final Set<String> listedVms = new HashSet<>();
   private final Map<String, Set<String>> listedByImage = new HashMap<>();
   private final Map<String, List<ImageSummary>> imagesByVm = new HashMap<>();
 
   /** Reads one definition for each image of backups that the backup list does not name. */
-  public RestorePoints(Library library, List<BackupStatus> listed) throws IOException {
+  public RestorePoints(LibraryServices library, List<BackupStatus> listed) throws IOException {
     this.library = library;
     this.backupImages = new BackupImages(library.backups());
     for (BackupStatus vm : listed) {

@@ -9,7 +9,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreExistsException;
@@ -64,7 +64,7 @@ public final class InitCommand extends LibraryCommand {
   @Override
   protected LibraryServices open() throws IOException {
     if (encrypt.get()) {
-      StoreLocation location = program.stores().place();
+      StoreBackend location = program.stores().place();
       // A cluster's bucket may not exist yet. Creating the store checks that it is unused.
       if (!program.stores().isCluster() && location.exists() && !StoreKeys.exist(location)) {
         throw new StoreExistsException(

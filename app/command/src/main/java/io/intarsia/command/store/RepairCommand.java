@@ -21,7 +21,7 @@ import io.intarsia.library.maintenance.OutdatedLiveImages;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.workspace.Hold;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ public final class RepairCommand extends LibraryCommand {
       return accept(library);
     }
     List<Path> paths = new ArrayList<>();
-    List<StoreLocation> mirrors = new ArrayList<>();
+    List<StoreBackend> mirrors = new ArrayList<>();
     for (String text : from.typed()) {
       Path source = Path.of(text);
       MirrorAddress mirror = program.stores().opensStoreItself() ? MirrorAddress.parse(text) : null;

@@ -4,7 +4,8 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.mirror.Rclone;
@@ -16,7 +17,7 @@ import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
@@ -126,8 +127,9 @@ record RecoverySetup(
               ? mirror + " is a store, not a mirror; choose it as the store in the settings"
               : "no mirror was found; enter a directory on a mounted disk, or an rclone path such as s3:bucket/intarsia");
     }
-    StoreLocation place = hosts.apply(draft.settings()).openMirror(new MirrorAddress(mirror));
-    try (Library library = Libraries.open(place, () -> secret(place), Principal.ofProcess())) {
+    StoreBackend place = hosts.apply(draft.settings()).openMirror(new MirrorAddress(mirror));
+    try (LibraryServices library =
+        LocalServices.of(Libraries.open(place, () -> secret(place), Principal.ofProcess()))) {
       library.list();
       if (!StoreKeys.exist(place)) {
         if (hasKey()) {
@@ -146,7 +148,7 @@ record RecoverySetup(
     return !request.list(SetupRequest.RECOVERY_KEY).isEmpty();
   }
 
-  private Secret secret(StoreLocation mirror) throws IOException {
+  private Secret secret(StoreBackend mirror) throws IOException {
     if (hasKey()) {
       return Secret.of(request.text(SetupRequest.RECOVERY_KEY).getBytes(StandardCharsets.UTF_8));
     }

@@ -15,7 +15,7 @@ import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -127,7 +127,7 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
           "this host has backed up to %s, but the store is missing; mount its disk, or choose another directory"
               .formatted(store));
     }
-    boolean isEncrypted = Store.header(StoreLocation.of(store)).isEncrypted();
+    boolean isEncrypted = Store.header(StoreBackend.of(store)).isEncrypted();
     if (encrypts && !isEncrypted) {
       throw new LibraryException(
           "the store %s exists, and cannot be encrypted in place; choose another directory"

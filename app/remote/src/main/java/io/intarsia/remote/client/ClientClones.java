@@ -15,7 +15,6 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.UnsentChanges;
 import io.intarsia.remote.protocol.Operations;
@@ -76,7 +75,7 @@ public final class ClientClones implements InvocationHandler {
     return switch (signature(method)) {
       case "directory()" -> directory;
       case "liveRecords()" -> records;
-      case "openTrees()" -> new OpenTrees(new ServerTrees(self));
+      case "openTrees()" -> new ServerTrees(self).trees();
       case "openDisk(ImageReference,int)", "openDisk(String,int)" ->
           openDisk(Objects.requireNonNull(first), (Integer) Objects.requireNonNull(arguments[1]));
       case "checkIn(ChangedDisk,CheckInRequest,Progress)",

@@ -41,7 +41,7 @@ public final class RemoteLibrary implements InvocationHandler {
   private static final Set<Class<?>> SERVICES =
       Operations.all().stream()
           .map(Operation::service)
-          .filter(service -> service != Library.class)
+          .filter(service -> !Library.class.isAssignableFrom(service))
           .collect(Collectors.toUnmodifiableSet());
 
   private final Connections connections;

@@ -2,6 +2,7 @@ package io.intarsia.remote.protocol;
 
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
@@ -84,7 +85,7 @@ public final class Dispatch {
       case LS -> library().ls(arg(), booleanArg(), arg());
       case CAT -> library().cat(arg(), arg());
       case EXPAND -> result = library().expand(arg());
-      case TREE -> library().sendTree(arg(), arg(), arg());
+      case TREE -> LibraryServices.of(library()).sendTree(arg(), arg(), arg());
       case TAR -> result = library().extractTar(arg(), arg(), arg());
       case COMPARE -> result = library().compare(arg(ImageReference.class), arg());
       case COMPARE_PATHS -> result = library().compare(arg(PathReference.class), arg());

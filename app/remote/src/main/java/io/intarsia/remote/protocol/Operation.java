@@ -3,6 +3,7 @@ package io.intarsia.remote.protocol;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
@@ -43,7 +44,7 @@ public enum Operation {
   LS(Library.class),
   CAT(Library.class),
   EXPAND(Library.class),
-  TREE(Library.class),
+  TREE(LibraryServices.class),
   TAR(Library.class),
   COMPARE(Library.class),
   COMPARE_PATHS(Library.class),

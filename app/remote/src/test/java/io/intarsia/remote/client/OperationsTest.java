@@ -38,11 +38,7 @@ class OperationsTest {
   private static final Set<String> LOCAL_ONLY =
       Set.of(
           "directory",
-          "liveRecords",
           "openTrees",
-          "transfer", // a separate service
-          "backups", // a separate service
-          "contents", // a separate service
           "scan",
           "searchPaths", // only for the server's web UI
           "searchVersions",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -113,7 +114,7 @@ class TimeoutsTest {
   private static void upload(Library library) throws IOException {
     byte[] data = new byte[16 << 20];
     new Random(1).nextBytes(data);
-    library.transfer().put(List.of(), new ByteArrayInputStream(data));
+    LibraryServices.of(library).transfer().put(List.of(), new ByteArrayInputStream(data));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ public final class DownloadCoverage {
   public static void requireMounted(LocalServices library, PathReference path) throws IOException {
     MountedPath found;
     try (OpenTrees trees = library.openTrees()) {
-      found = trees.version(path.image()).require(path);
+      found = VersionSystems.resolve(trees.version(path.image()), path);
     } catch (NotFoundException e) {
       return; // it may be a pattern or a dangling link, which the extraction handles
     }

@@ -1,6 +1,6 @@
 package io.intarsia.server.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.ImageSummary;
@@ -75,7 +75,8 @@ final class LivePage {
   }
 
   /** Logs the new backing version, unless the live image has been discarded. */
-  private static void noteBase(Library library, String name, Progress progress) throws IOException {
+  private static void noteBase(LibraryServices library, String name, Progress progress)
+      throws IOException {
     for (LiveRecord live : library.liveRecords().list()) {
       LiveRecord.Base base = live.base();
       if (live.name().equals(name) && base != null) {
@@ -85,7 +86,7 @@ final class LivePage {
   }
 
   /** Allows writes since the page was shown: they belong in the version. */
-  private static void requireSameLocalImage(Library library, String name, String seen)
+  private static void requireSameLocalImage(LibraryServices library, String name, String seen)
       throws IOException {
     LiveState now = new LiveStates(library).find(name);
     if (!now.isSameImage(seen)) {

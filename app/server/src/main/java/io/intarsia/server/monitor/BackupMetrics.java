@@ -1,7 +1,7 @@
 package io.intarsia.server.monitor;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
@@ -21,14 +21,14 @@ import java.util.Map;
 
 /** Prometheus metrics for the backups and checks of each VM, and for the nightly jobs. */
 final class BackupMetrics implements MultiCollector {
-  private final Library library;
+  private final LibraryServices library;
   private List<BackupStatus> lastKnown = List.of();
   private List<NightlyRun> lastKnownRuns = List.of();
 
   /**
    * @param library opened with an administrator's permissions
    */
-  BackupMetrics(Library library) {
+  BackupMetrics(LibraryServices library) {
     this.library = library;
   }
 

@@ -1,6 +1,6 @@
 package io.intarsia.server.monitor;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.server.http.RequestGate;
@@ -26,7 +26,7 @@ public final class MonitorHandler extends Handler.Abstract {
   /** Load balancers that were set up for Glance ask these, and may expect its {@code OK}. */
   private static final Set<String> GLANCE_HEALTH = Set.of("/healthcheck", "/image/healthcheck");
 
-  private final Library library;
+  private final LibraryServices library;
   private final RequestGate gate;
   private final BucketHealth bucket;
   private final PrometheusRegistry registry;
@@ -34,7 +34,7 @@ public final class MonitorHandler extends Handler.Abstract {
   /**
    * @param library with administrator permissions
    */
-  public MonitorHandler(Library library, RequestGate gate, Metrics metrics) {
+  public MonitorHandler(LibraryServices library, RequestGate gate, Metrics metrics) {
     this.library = library;
     this.gate = gate;
     this.bucket = new BucketHealth(() -> LocalServices.of(library).hosts().probeBucket());

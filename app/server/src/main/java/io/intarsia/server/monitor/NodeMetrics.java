@@ -1,7 +1,7 @@
 package io.intarsia.server.monitor;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveState;
 import io.intarsia.live.LiveStates;
@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class NodeMetrics implements MultiCollector {
   private static final List<String> STATES = List.of("active", "unreachable", "stopped", "gone");
 
-  private final Library library;
+  private final LibraryServices library;
 
   /**
    * @param library opened with an administrator's permissions
    */
-  NodeMetrics(Library library) {
+  NodeMetrics(LibraryServices library) {
     this.library = library;
   }
 

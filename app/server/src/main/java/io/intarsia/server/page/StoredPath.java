@@ -5,6 +5,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.TreeEntry;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,7 @@ record StoredPath(FileTree tree, TreeEntry entry, List<String> names, MountedPat
    * @throws io.intarsia.library.error.NotFoundException if it does not exist
    */
   static StoredPath find(StoredVersion version, PathReference path) throws IOException {
-    MountedPath found = version.require(path);
+    MountedPath found = VersionSystems.resolve(version, path);
     FileTree tree = version.tree(found.fileSystem().partition());
     String canonical =
         NameBytes.decode(path.partition() == null ? found.shown() : found.path().path());

@@ -8,7 +8,7 @@ import io.intarsia.library.cloud.GlanceImage;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.remote.protocol.Operations;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class CloudCostTest {
   private Map<String, Integer> costAmong(int images) throws IOException {
     Path store = directory.resolve("store" + images);
     Libraries.create(store, 1 << 16).close();
-    StoreLocation location = counting(StoreLocation.class, StoreLocation.of(store));
+    StoreBackend location = counting(StoreBackend.class, StoreBackend.of(store));
     try (Cloud cloud = new Cloud(Libraries.open(location, KeySource.NONE, Principal.ofProcess()))) {
       String path = "images/" + cloud.image(USER, "{\"name\":\"one\"}", new byte[4096]);
       CloudFiles files = new CloudFiles(ServiceStore.of(location, location.blobs()), true);

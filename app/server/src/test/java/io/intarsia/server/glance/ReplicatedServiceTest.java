@@ -69,8 +69,8 @@ class ReplicatedServiceTest {
 
   @Test
   void copiesAccountsUntilTheyChangeOnTheReplica() throws IOException {
-    ServiceFiles source = Libraries.serviceFiles(from);
-    ServiceFiles replicated = Libraries.serviceFiles(to);
+    ServiceFiles source = LocalServices.of(from).serviceFiles();
+    ServiceFiles replicated = LocalServices.of(to).serviceFiles();
     add(from, "anna.test");
     assertThat(ReplicatedAccounts.copy(source, replicated)).isTrue();
     add(from, "ben.test");

@@ -46,7 +46,9 @@ class JobsTest {
 
   private Jobs server() throws IOException {
     return new Jobs(
-        new RequestGate(library, _ -> ROOT, log::add), Libraries.serviceFiles(library), log::add);
+        new RequestGate(library, _ -> ROOT, log::add),
+        LocalServices.of(library).serviceFiles(),
+        log::add);
   }
 
   @AfterEach

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;
@@ -35,7 +36,8 @@ class BackupMetricsTest {
       backUp(library, new BackupCheck(Kind.BOOTED, 1, Instant.now(), Outcome.UNKNOWN, "", null));
       for (String name : List.of("anna.test", "bert.test")) {
         try (Library user = Libraries.forUser(library, new Principal(name, Set.of(), false))) {
-          user.backups()
+          LibraryServices.of(user)
+              .backups()
               .report(
                   new BackupAttempt(
                       "d\"b", new UUID(0, 2) + "", "h", "db", null, "x", List.of(), null, 0, 0));
@@ -66,19 +68,22 @@ class BackupMetricsTest {
   private void backUp(Library library, BackupCheck check) throws IOException {
     Path disk = Files.write(home.resolve("disk"), new byte[4096]);
     library.checkIn(CheckInRequest.of(disk, "web"), Progress.none());
-    library
+    LibraryServices.of(library)
         .backups()
         .report(
             new BackupAttempt(
                 "web", new UUID(0, 1) + "", "h", "web", 1, null, List.of(), null, 0, 0));
-    library.backups().record("web", check);
+    LibraryServices.of(library).backups().record("web", check);
   }
 
   /** The exported lines, with only the VM's name as a label, and N for each finite age. */
   private static List<String> samples(Library library) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrometheusTextFormatWriter.create()
-        .write(out, new BackupMetrics(library).collect(), EscapingScheme.UNDERSCORE_ESCAPING);
+        .write(
+            out,
+            new BackupMetrics(LibraryServices.of(library)).collect(),
+            EscapingScheme.UNDERSCORE_ESCAPING);
     return out.toString(StandardCharsets.UTF_8)
         .lines()
         .filter(line -> !line.startsWith("#"))

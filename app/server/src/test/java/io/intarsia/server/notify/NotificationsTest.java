@@ -175,7 +175,9 @@ class NotificationsTest {
     status = 500;
     Jobs jobs =
         new Jobs(
-            new RequestGate(library, _ -> null, _ -> {}), Libraries.serviceFiles(library), _ -> {});
+            new RequestGate(library, _ -> null, _ -> {}),
+            LocalServices.of(library).serviceFiles(),
+            _ -> {});
     List<Integer> minutes = new ArrayList<>();
     for (int minute = 0; minute < 95; minute++) {
       if (!notifications.send(jobs, now.plus(Duration.ofMinutes(minute))).isEmpty()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import java.io.ByteArrayInputStream;
@@ -29,7 +30,7 @@ class UploadsTest {
   @BeforeEach
   void create() throws IOException {
     library = Libraries.create(home.resolve("store"), 1 << 16);
-    uploads = new Uploads(library.directory(), Libraries.serviceFiles(library));
+    uploads = new Uploads(library.directory(), LocalServices.of(library).serviceFiles());
   }
 
   @AfterEach

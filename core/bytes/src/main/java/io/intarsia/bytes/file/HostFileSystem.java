@@ -43,7 +43,11 @@ public final class HostFileSystem {
 
   private HostFileSystem() {}
 
-  /** The name of a path's file system if other hosts may write to it; null if not or unknown. */
+  /**
+   * The name of a path's file system if other hosts may write to it; null if not or unknown. A
+   * store there must be used from one host only: SQLite shares its log through memory, and other
+   * hosts see directory changes with a delay.
+   */
   public static @Nullable String sharedName(Path path) throws IOException {
     if (isCommonLocal(path)) {
       return null;

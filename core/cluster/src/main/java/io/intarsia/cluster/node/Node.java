@@ -14,7 +14,7 @@ import io.intarsia.cluster.peer.net.PeerClient;
 import io.intarsia.cluster.peer.net.PeerServer;
 import io.intarsia.store.OpenDisks;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.error.RecoveryNeededException;
@@ -125,7 +125,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** The store, for a library on this host. */
-  public StoreLocation location() {
+  public StoreBackend location() {
     return location;
   }
 

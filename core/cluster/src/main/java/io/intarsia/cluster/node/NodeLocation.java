@@ -4,8 +4,8 @@ import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.Reserve;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreHeaderFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.index.IndexLayout;
@@ -30,7 +30,7 @@ record NodeLocation(
     Downloads downloads,
     NodeCalls calls,
     Runnable onStale)
-    implements StoreLocation {
+    implements StoreBackend {
   @Override
   public void prepare() throws IOException {
     cluster.prepare();

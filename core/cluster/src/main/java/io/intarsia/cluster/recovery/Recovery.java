@@ -48,7 +48,7 @@ public record Recovery(DatabaseCheck check, RecoveryLog log, Bucket bucket, Path
     check.timelines().confirm(check.timelines().head());
   }
 
-  /** Implements {@link io.intarsia.store.StoreLocation#recover}. */
+  /** Implements {@link io.intarsia.store.StoreBackend#recover}. */
   public List<String> run(boolean hasSources) throws IOException {
     while (true) {
       Comparison found = check.compare();

@@ -4,7 +4,7 @@ import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.object.Bucket;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public record UnusedObjects(BlobRows rows, RecoveryLog log, Bucket bucket) {
   }
 
   /** Counts the objects without a row. Running writers may still register some of them. */
-  public StoreLocation.Orphans countOrphans() throws IOException {
+  public StoreBackend.Orphans countOrphans() throws IOException {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
     String store = log.store();
     forEachPage(
@@ -39,7 +39,7 @@ public record UnusedObjects(BlobRows rows, RecoveryLog log, Bucket bucket) {
             sizes.accept(orphan.size());
           }
         });
-    return new StoreLocation.Orphans(sizes.getCount(), sizes.getSum());
+    return new StoreBackend.Orphans(sizes.getCount(), sizes.getSum());
   }
 
   /**

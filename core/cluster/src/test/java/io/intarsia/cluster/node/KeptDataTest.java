@@ -9,6 +9,8 @@ import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -74,7 +76,9 @@ class KeptDataTest {
         disk[at]++;
       }
       String id = checkIn("web", disk);
-      writer.liveRecords().create("vm", new ImageReference("web", 2), null, null, (_, _, _) -> {});
+      LibraryServices.of(writer)
+          .liveRecords()
+          .create("vm", new ImageReference("web", 2), null, null, (_, _, _) -> {});
       writer.remove(new ImageReference("web", 2), false);
       node = new Node(settings(store, "node").withCacheBytes(cacheBytes));
       node.join(null);
@@ -82,7 +86,9 @@ class KeptDataTest {
       vm = OpenDisk.forRunningVm(library.openDisk(id, 0));
       kept =
           new KeptData(
-              (NodeLocation) node.location(), Libraries.boots(library).openDisks(), _ -> {});
+              (NodeLocation) node.location(),
+              LocalServices.of(library).boots().openDisks(),
+              _ -> {});
     }
 
     String checkIn(String name, byte[] bytes) throws IOException {

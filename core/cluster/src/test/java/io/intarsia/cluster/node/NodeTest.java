@@ -12,11 +12,12 @@ import io.intarsia.cluster.TestBucket;
 import io.intarsia.cluster.TestDatabase;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -78,7 +79,7 @@ class NodeTest {
     node.join(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   }
 
-  private static void readAll(StoreLocation location) throws IOException {
+  private static void readAll(StoreBackend location) throws IOException {
     BlobStore blobs = location.blobs();
     for (String pack : blobs.list("packs/")) {
       try (Blob blob = blobs.open(pack)) {
@@ -157,7 +158,7 @@ class NodeTest {
       try (Node node = new Node(settings(bucket, database, "node"))) {
         node.join(null);
         try (Library library = library(node)) {
-          Libraries.boots(library).fetchAll(ImageReference.parse("image"), () -> true);
+          LocalServices.of(library).boots().fetchAll(ImageReference.parse("image"), () -> true);
         }
         bucket.close();
         read(node, disk);

@@ -9,6 +9,7 @@ import io.intarsia.cluster.TestBucket;
 import io.intarsia.cluster.TestDatabase;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.boot.BootTrace;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
@@ -130,7 +131,7 @@ class TracedBootTest {
 
   private static void prefetch(Node node) throws IOException, InterruptedException {
     try (Library library = library(node)) {
-      Libraries.boots(library).load(IMAGE, TRACE);
+      LocalServices.of(library).boots().load(IMAGE, TRACE);
     }
   }
 
@@ -159,7 +160,7 @@ class TracedBootTest {
     assertThat(bucket.downloads() - downloadsBefore).isLessThan(2 * SLICES);
 
     try (Library library = library(first)) {
-      Libraries.boots(library).fetchAll(IMAGE, () -> true);
+      LocalServices.of(library).boots().fetchAll(IMAGE, () -> true);
     }
     assertThat(bucket.sentBytes() - bytesBefore)
         .isBetween((long) DISK_BYTES, DISK_BYTES * 11L / 10);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import java.io.ByteArrayInputStream;
@@ -27,7 +27,7 @@ class EncryptedSpoolTest {
     Secret key = Secret.of(new byte[40]);
     StoreOptions options = StoreOptions.ofChunkSize(64 << 10);
     try (Store store =
-        Store.createEncrypted(StoreLocation.of(directory.resolve("store")), options, key).store()) {
+        Store.createEncrypted(StoreBackend.of(directory.resolve("store")), options, key).store()) {
       for (int size : new int[] {1, 5, 16, STEP, STEP + 1, 3 * STEP, 5 * STEP + 5, 6 * STEP + 17}) {
         byte[] disk = disk(random, size);
         try (SourceFile file =

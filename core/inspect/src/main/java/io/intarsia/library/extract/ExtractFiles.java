@@ -6,6 +6,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,6 +18,12 @@ import java.nio.file.Path;
  */
 public record ExtractFiles(
     Workspace workspace, PathReference path, Path directory, Progress progress) {
+  /** Starts replacing single files of the tree whose root is a host directory. */
+  public static TreePatch patch(ChunkReader reader, Path directory, Progress progress)
+      throws IOException {
+    return new TreePatch(reader, directory, progress);
+  }
+
   /**
    * Runs the extraction.
    *

@@ -31,12 +31,7 @@ public final class TreePatch implements AutoCloseable {
   private byte[] openPath = NONE;
   private int open;
 
-  /**
-   * Starts patching a tree.
-   *
-   * @param directory the host directory that corresponds to the root
-   */
-  public TreePatch(ChunkReader reader, Path directory, Progress progress) throws IOException {
+  TreePatch(ChunkReader reader, Path directory, Progress progress) throws IOException {
     this.contents = (file, visitor) -> ContentBytes.visit(reader, file.content(), visitor);
     this.progress = progress;
     this.root = posix.openHostDirectory(HostPath.bytes(directory));

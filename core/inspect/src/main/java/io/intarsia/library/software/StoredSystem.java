@@ -10,6 +10,7 @@ import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.guest.MountedSystem;
 import io.intarsia.library.guest.SystemRoot;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredFileSystems.Named;
@@ -108,7 +109,7 @@ final class StoredSystem {
         each.mounts().values().forEach(mount -> new Share(each, mount).addTo(shares));
       }
     }
-    new Share(sharing.getFirst(), TreePath.top(root.named().fileSystem())).addTo(shares);
+    new Share(sharing.getFirst(), MountedPath.top(root.named().fileSystem()).path()).addTo(shares);
     List<String> excluded = new ArrayList<>(shares.keySet());
     sharing.forEach(each -> excluded.addAll(each.inactive()));
     List<SystemFile> directories = new ArrayList<>();
@@ -132,7 +133,7 @@ final class StoredSystem {
   }
 
   private SystemFile top(Named named) {
-    return file(named, TreePath.top(named.fileSystem()));
+    return file(named, MountedPath.top(named.fileSystem()).path());
   }
 
   private SystemTree tree(MountedSystem system) {
@@ -147,7 +148,7 @@ final class StoredSystem {
       byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
       TreePath found =
           ContentSource.optional(
-              () -> TreePath.find(reader::readObject, named.fileSystem(), bytes, true));
+              () -> PathWalk.findIn(reader::readObject, named.fileSystem(), bytes, true));
       return found == null ? null : file(named, found);
     };
   }

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.extract.ExtractFiles;
 import io.intarsia.library.extract.TreePatch;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -113,7 +114,7 @@ public final class FileTree {
    * @param directory the host directory that corresponds to the root
    */
   public TreePatch patch(Path directory, Progress progress) throws IOException {
-    return new TreePatch(reader, directory, progress);
+    return ExtractFiles.patch(reader, directory, progress);
   }
 
   /** The hexadecimal SHA-256 of a regular file; null if it is unknown and too slow to compute. */

@@ -9,8 +9,6 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.view.ContentDigests;
-import io.intarsia.library.view.DiskSession;
-import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.Closeable;
@@ -29,11 +27,7 @@ public final class OpenTrees implements AutoCloseable {
   private final TreeSource source;
   private final TreeCache cache = new TreeCache();
 
-  public OpenTrees(Workspaces library, DiskSession session) throws IOException {
-    this(StoreTrees.open(library, session));
-  }
-
-  public OpenTrees(TreeSource source) {
+  OpenTrees(TreeSource source) {
     this.source = source;
   }
 

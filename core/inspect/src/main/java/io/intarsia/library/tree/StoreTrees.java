@@ -10,9 +10,9 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /** The trees of a store that this process accesses directly. */
-record StoreTrees(Workspaces library, DiskSession session, DiskSession.Use use)
+public record StoreTrees(Workspaces library, DiskSession session, DiskSession.Use use)
     implements TreeSource {
-  static StoreTrees open(Workspaces library, DiskSession session) throws IOException {
+  public static StoreTrees open(Workspaces library, DiskSession session) throws IOException {
     DiskSession.Use use = library.call(session::enter);
     use.pinNothing();
     return new StoreTrees(library, session, use);

@@ -87,7 +87,7 @@ public final class StoredVersion {
     GuestFileSystems.Root root = partition == null ? fileSystems.systemRoot() : null;
     SystemRoot system = root == null ? null : root.system();
     return system == null || !system.isInside()
-        ? new FileTree(this, named, TreePath.top(named.fileSystem()), Map.of())
+        ? new FileTree(this, named, MountedPath.top(named.fileSystem()).path(), Map.of())
         : new FileTree(this, named, system.directory(), system.mounts());
   }
 
@@ -95,15 +95,6 @@ public final class StoredVersion {
   public @Nullable TreePath find(PathReference path) throws IOException {
     MountedPath found = paths.find(path, true);
     return found == null ? null : found.path();
-  }
-
-  /**
-   * Resolves a path, following links, and reports which file system holds the result.
-   *
-   * @throws io.intarsia.library.error.NotFoundException if it does not exist
-   */
-  public MountedPath require(PathReference path) throws IOException {
-    return paths.require(path, true);
   }
 
   /** The libvirt targets of the disks, in their order; empty if this is not a VM backup. */

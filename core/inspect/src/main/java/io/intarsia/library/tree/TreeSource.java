@@ -17,6 +17,11 @@ public interface TreeSource extends Closeable {
    */
   record Found(String name, Fingerprint manifest) {}
 
+  /** The trees of this source. Closing them closes it. */
+  default OpenTrees trees() {
+    return new OpenTrees(this);
+  }
+
   Found find(ImageReference image) throws IOException;
 
   ChunkReader reader();

@@ -3,7 +3,7 @@ package io.intarsia.library.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.backup.NightlyRun.State;
 import io.intarsia.library.backup.NightlyStep.Outcome;
@@ -24,8 +24,8 @@ class NightlyRunsTest {
 
   @TempDir Path directory = Path.of("");
 
-  private Library create() throws IOException {
-    return Libraries.create(directory.resolve("store"), 1 << 16);
+  private LibraryServices create() throws IOException {
+    return LibraryServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
   }
 
   private static NightlyRun run(String id, String process, State state, String log) {
@@ -44,7 +44,7 @@ class NightlyRunsTest {
 
   @Test
   void keepsTheLast35RunsTruncatesLogsAndRedactsPasswords() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       for (int night = 1; night <= 37; night++) {
         String log = "first\u001b\n" + "line\n".repeat(night == 37 ? 10_000 : 1) + "last";
         library.backups().recordRun(run("" + night, "", State.RUNNING, ""));
@@ -64,9 +64,13 @@ class NightlyRunsTest {
 
   @Test
   void usersSeeOnlyTheirOwnRuns() throws IOException {
-    try (Library library = create();
-        Library anna = Libraries.forUser(library, new Principal("anna.test", Set.of(), false));
-        Library bert = Libraries.forUser(library, new Principal("bert.test", Set.of(), false))) {
+    try (LibraryServices library = create();
+        LibraryServices anna =
+            LibraryServices.of(
+                Libraries.forUser(library, new Principal("anna.test", Set.of(), false)));
+        LibraryServices bert =
+            LibraryServices.of(
+                Libraries.forUser(library, new Principal("bert.test", Set.of(), false)))) {
       anna.backups().recordRun(run("a", "", State.SUCCEEDED, ""));
       assertThat(bert.backups().latestRuns()).isEmpty();
       assertThat(bert.backups().runsOn("kvm1")).isEmpty();
@@ -79,7 +83,7 @@ class NightlyRunsTest {
 
   @Test
   void killedRunMarksItsRemainingVmsAsFailed() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       BackupRecords backups = library.backups();
       backups.report(
           new BackupAttempt(

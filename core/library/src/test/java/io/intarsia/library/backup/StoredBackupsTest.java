@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
@@ -42,19 +42,19 @@ class StoredBackupsTest {
   @TempDir Path directory = Path.of("");
   private int backupCount;
 
-  private Library create() throws IOException {
-    return Libraries.create(directory.resolve("store"), 1 << 16);
+  private LibraryServices create() throws IOException {
+    return LibraryServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
   }
 
-  private static Library user(Library library, String name) {
-    return Libraries.forUser(library, new Principal(name, Set.of(), false));
+  private static LibraryServices user(LibraryServices library, String name) {
+    return LibraryServices.of(Libraries.forUser(library, new Principal(name, Set.of(), false)));
   }
 
-  private void backUp(Library library, String image) throws IOException {
+  private void backUp(LibraryServices library, String image) throws IOException {
     backUp(library, image, "off");
   }
 
-  private void backUp(Library library, String image, String consistency, String... warnings)
+  private void backUp(LibraryServices library, String image, String consistency, String... warnings)
       throws IOException {
     byte[] disk = new byte[8192];
     new Random(++backupCount).nextBytes(disk);
@@ -77,20 +77,20 @@ class StoredBackupsTest {
                 4096));
   }
 
-  private static void reportFailure(Library library, String uuid, String image, String error)
-      throws IOException {
+  private static void reportFailure(
+      LibraryServices library, String uuid, String image, String error) throws IOException {
     library
         .backups()
         .report(new BackupAttempt(image, uuid, "host", image, null, error, List.of(), null, 0, 0));
   }
 
-  private static BackupStatus onlyStatus(Library library) throws IOException {
+  private static BackupStatus onlyStatus(LibraryServices library) throws IOException {
     List<BackupStatus> list = library.backups().list();
     assertThat(list).hasSize(1);
     return list.getFirst();
   }
 
-  private static String lastGoodVersion(Library library) throws IOException {
+  private static String lastGoodVersion(LibraryServices library) throws IOException {
     GoodBackup good = onlyStatus(library).lastGood();
     return good == null ? "none" : good.image() + "@" + good.version();
   }
@@ -103,7 +103,7 @@ class StoredBackupsTest {
 
   @Test
   void keepsOneEntryPerVmAcrossFailuresMigrationsAndRenames() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       reportFailure(library, WEB, "web", "no\nroom" + "!".repeat(5000));
       assertThat(onlyStatus(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.FAILED);
       assertThat(lastGoodVersion(library)).isEqualTo("none");
@@ -130,7 +130,7 @@ class StoredBackupsTest {
 
   @Test
   void warningsFollowTheLatestAttemptAndConsistencyTheLastGoodBackup() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       backUp(library, "web", "frozen", "first");
       backUp(library, "web", "crash", "no\nagent", "no TPM");
       assertThat(onlyStatus(library).warnings()).containsExactly("no agent", "no TPM");
@@ -150,7 +150,7 @@ class StoredBackupsTest {
   void aHostThatSkipsAVmOnlyAddsItsWarning() throws IOException {
     BackupAttempt skipped =
         new BackupAttempt("web", WEB, "other", "web", null, null, List.of("skipped"), null, 0, 0);
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       library.backups().report(skipped);
       assertThat(onlyStatus(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.MISSING);
       assertThat(onlyStatus(library).warnings()).containsExactly("skipped");
@@ -168,7 +168,7 @@ class StoredBackupsTest {
 
   @Test
   void doesNotCountRemovedOrDamagedVersionsAsGood() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       for (int i = 0; i < BackupEntry.MAX_MADE + 1; i++) {
         backUp(library, "web");
       }
@@ -186,9 +186,9 @@ class StoredBackupsTest {
 
   @Test
   void isolatesEntriesOfUsersThatReportTheSameUuid() throws IOException {
-    try (Library library = create();
-        Library anna = user(library, "anna.test");
-        Library bert = user(library, "bert.test")) {
+    try (LibraryServices library = create();
+        LibraryServices anna = user(library, "anna.test");
+        LibraryServices bert = user(library, "bert.test")) {
       reportFailure(anna, WEB, "web", "of anna");
       assertThat(bert.backups().list()).isEmpty();
       backUp(anna, "web");
@@ -214,7 +214,7 @@ class StoredBackupsTest {
 
   @Test
   void rejectsInvalidReportsAndAmbiguousNames() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       assertThatThrownBy(() -> reportFailure(library, "backups/00", "web", ""))
           .hasMessageContaining("not a valid UUID");
       assertThatThrownBy(() ->
@@ -233,13 +233,13 @@ class StoredBackupsTest {
 
   @Test
   void keepsAllConcurrentReports() throws Exception {
-    try (Library library = create();
+    try (LibraryServices library = create();
         ExecutorService threads = Executors.newFixedThreadPool(8)) {
       List<Callable<Boolean>> reports = new ArrayList<>();
       for (int i = 0; i < 24; i++) {
         String name = "user" + i + ".test";
         reports.add(() -> {
-          try (Library user = user(library, name)) {
+          try (LibraryServices user = user(library, name)) {
             reportFailure(user, WEB, name, "one UUID, so one file");
             return true;
           }
@@ -252,16 +252,16 @@ class StoredBackupsTest {
     }
   }
 
-  private static List<BackupRun> runs(Library library) throws IOException {
+  private static List<BackupRun> runs(LibraryServices library) throws IOException {
     BackupStatus vm = onlyStatus(library);
     return Objects.requireNonNull(((StoredBackups) library.backups()).runs(List.of(vm)).get(vm));
   }
 
   @Test
   void attemptsOutliveTheirVersionsAndStayWithTheirImage() throws IOException {
-    try (Library library = create();
-        Library anna = user(library, "anna.test");
-        Library bert = user(library, "bert.test")) {
+    try (LibraryServices library = create();
+        LibraryServices anna = user(library, "anna.test");
+        LibraryServices bert = user(library, "bert.test")) {
       reportFailure(anna, WEB, "web", "no space");
       backUp(anna, "web", "crash", "not frozen");
       backUp(anna, "web");
@@ -289,7 +289,7 @@ class StoredBackupsTest {
 
   @Test
   void unreportedBackupsCountUnlessTheyWereDiscarded() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       backUp(library, "web");
       for (String message :
           List.of(
@@ -307,7 +307,7 @@ class StoredBackupsTest {
 
   @Test
   void aVmWithoutAnImageDoesNotStopTheChecksOfOthers() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       backUp(library, "web");
       reportFailure(library, new UUID(0, 2).toString(), "www", "no space");
       LocalServices.of(library).recovery().verify(new ImageReference("web", 1), Progress.none());
@@ -328,8 +328,8 @@ class StoredBackupsTest {
 
   @Test
   void bootOutputBelongsToTheLatestTestOnly() throws IOException {
-    try (Library library = create();
-        Library otherUser = user(library, "anna.test")) {
+    try (LibraryServices library = create();
+        LibraryServices otherUser = user(library, "anna.test")) {
       StoredBackups backups = (StoredBackups) library.backups();
       backUp(library, "web");
       BootOutput output = new BootOutput("x".repeat(1 << 20) + "panic", new byte[] {1});
@@ -361,7 +361,7 @@ class StoredBackupsTest {
 
   @Test
   void listsACorruptFileAsFailedAndAcceptsNewReports() throws IOException {
-    try (Library library = create()) {
+    try (LibraryServices library = create()) {
       backUp(library, "web");
       Path file = files("service/backups").getFirst();
       Files.writeString(file, "damaged");
@@ -380,8 +380,9 @@ class StoredBackupsTest {
   void encryptsEntriesAndReencryptsThemAfterKeyRotation() throws IOException {
     Secret secret = Secret.of(new byte[32]);
     StoreOptions options = StoreOptions.ofChunkSize(1 << 16);
-    try (Library library =
-        Libraries.createEncrypted(directory.resolve("store"), options, secret).library()) {
+    try (LibraryServices library =
+        LibraryServices.of(
+            Libraries.createEncrypted(directory.resolve("store"), options, secret).library())) {
       backUp(library, "web");
       Path file = files("service/backups").getFirst();
       byte[] before = Files.readAllBytes(file);

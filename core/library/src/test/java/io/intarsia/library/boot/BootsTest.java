@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -72,7 +73,7 @@ class BootsTest {
         opened.read((long) chunk * CHUNK, BootTrace.BLOCK_BYTES);
       }
     }
-    Libraries.boots(library).keep(IMAGE, recorder.trace());
+    LocalServices.of(library).boots().keep(IMAGE, recorder.trace());
   }
 
   private List<FrameId> bootFrames() throws IOException {
@@ -116,7 +117,7 @@ class BootsTest {
         new BootTrace(List.of(new BootTrace.Run(0, disk.length / BootTrace.BLOCK_BYTES)));
     try (Library library = Libraries.open(store)) {
       long before = WorkCounter.FRAME_BYTES.total();
-      Libraries.boots(library).load(IMAGE, trace);
+      LocalServices.of(library).boots().load(IMAGE, trace);
       double decoded = WorkCounter.FRAME_BYTES.total() - before;
       assertThat(decoded / disk.length).isCloseTo(isOn ? 1 : 0, Offset.offset(0.05));
     }
@@ -144,10 +145,10 @@ class BootsTest {
   void newVersionInheritsThePreviousBootTrace() throws IOException {
     try (Library library = Libraries.open(store)) {
       simulateBoot(library);
-      BootTrace trace = Libraries.boots(library).trace(IMAGE);
+      BootTrace trace = LocalServices.of(library).boots().trace(IMAGE);
       disk[100]++;
       checkIn(library);
-      assertThat(Libraries.boots(library).trace(new ImageReference("image", 2)).runs())
+      assertThat(LocalServices.of(library).boots().trace(new ImageReference("image", 2)).runs())
           .hasSize(READS)
           .isEqualTo(trace.runs());
     }
@@ -162,10 +163,10 @@ class BootsTest {
       checkIn(library);
       library.remove(new ImageReference("image", 1), false);
       library.gc(false, Progress.none());
-      assertThat(Libraries.boots(library).trace(IMAGE).runs()).hasSize(READS);
+      assertThat(LocalServices.of(library).boots().trace(IMAGE).runs()).hasSize(READS);
       library.remove(new ImageReference("image", 2), false);
       library.gc(false, Progress.none());
-      assertThat(Libraries.serviceFiles(library).list("boot/")).isEmpty();
+      assertThat(LocalServices.of(library).serviceFiles().list("boot/")).isEmpty();
     }
   }
 }

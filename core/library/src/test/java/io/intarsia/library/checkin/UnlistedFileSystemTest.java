@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.MissingListing;
@@ -162,7 +163,7 @@ class UnlistedFileSystemTest {
             new GivenMachine(List.of(given), List.of(), base),
             request(null, true),
             Progress.none());
-    library
+    LibraryServices.of(library)
         .backups()
         .report(
             new BackupAttempt(
@@ -176,7 +177,7 @@ class UnlistedFileSystemTest {
   }
 
   private BackupStatus status() throws IOException {
-    return library.backups().list().getFirst();
+    return LibraryServices.of(library).backups().list().getFirst();
   }
 
   private static CheckInRequest request(@Nullable Path file, boolean index) {

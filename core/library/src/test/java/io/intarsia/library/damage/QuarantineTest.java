@@ -8,7 +8,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -59,7 +59,7 @@ class QuarantineTest {
   @TempDir private Path directory;
   private final Random random = Seeded.fixed();
   private final boolean encrypted;
-  private Library library;
+  private LibraryServices library;
   private byte[] disk;
 
   QuarantineTest(boolean encrypted) {
@@ -79,11 +79,12 @@ class QuarantineTest {
     library.close();
   }
 
-  private Library create(String name) throws IOException {
+  private LibraryServices create(String name) throws IOException {
     Path store = directory.resolve(name);
-    return encrypted
-        ? Libraries.createEncrypted(store, OPTIONS, Secret.of(new byte[32])).library()
-        : Libraries.create(store, OPTIONS);
+    return LibraryServices.of(
+        encrypted
+            ? Libraries.createEncrypted(store, OPTIONS, Secret.of(new byte[32])).library()
+            : Libraries.create(store, OPTIONS));
   }
 
   private byte[] randomBytes(int length) {
@@ -96,7 +97,8 @@ class QuarantineTest {
     return CheckInRequest.builder(name).build();
   }
 
-  private CheckInResult checkIn(Library into, String name, boolean keepFile) throws IOException {
+  private CheckInResult checkIn(LibraryServices into, String name, boolean keepFile)
+      throws IOException {
     CheckInRequest request = CheckInRequest.of(Files.write(directory.resolve("disk"), disk), name);
     return into.checkIn(keepFile ? request.withFileKept() : request, NONE);
   }
@@ -397,7 +399,7 @@ class QuarantineTest {
   @ValueSource(booleans = {false, true})
   void aPushRepairsTheReceiver(boolean hasNewVersion) throws IOException {
     byte[] first = disk.clone();
-    try (Library sender = create("sender")) {
+    try (LibraryServices sender = create("sender")) {
       PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE, null, RateLimit.NONE);
       checkIn(sender, "vm", false);
       push.run(_ -> {});
@@ -419,7 +421,7 @@ class QuarantineTest {
 
   @Test
   void aPushStartsOverWhenItFindsDamage() throws IOException {
-    try (Library sender = create("sender")) {
+    try (LibraryServices sender = create("sender")) {
       PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE, null, RateLimit.NONE);
       checkIn(sender, "vm", false);
       push.run(_ -> {});

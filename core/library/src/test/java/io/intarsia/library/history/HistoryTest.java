@@ -14,7 +14,7 @@ import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,7 +157,7 @@ class HistoryTest {
 
   @Test
   void newImageIsOwnedByTheUserWhoCreatesIt() throws IOException {
-    StoreLocation store = StoreLocation.of(temporary.resolve("store"));
+    StoreBackend store = StoreBackend.of(temporary.resolve("store"));
     Path disk = Files.write(temporary.resolve("new"), new byte[] {4});
     try (Library theirs = Libraries.open(store, KeySource.NONE, new Principal("builder"))) {
       theirs.checkIn(CheckInRequest.of(disk, "image"), Progress.none());

@@ -11,7 +11,7 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SimilarChunk;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.CondemnedException;
@@ -69,17 +69,15 @@ class LeftBehindTest {
       }
       assertThatThrownBy(inserter::seal).isInstanceOf(CondemnedException.class);
     }
-    RebuildIndex.run(StoreLocation.of(directory));
-    assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+    RebuildIndex.run(StoreBackend.of(directory));
+    assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .hasSize(1);
     try (Library library = Libraries.open(directory)) {
       assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
       assertThat(library.verify(true, 0, Progress.none()).damaged()).isEmpty();
       library.gc(false, Progress.none());
     }
-    assertThat(
-            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+    assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -87,7 +88,8 @@ class ManifestCopiesTest {
     Path other = create("other");
     try (Library from = Libraries.open(store);
         Library to = Libraries.open(other)) {
-      new PushVersion(from.transfer(), to.transfer(), NONE).run(VERSION, null);
+      new PushVersion(LibraryServices.of(from).transfer(), LibraryServices.of(to).transfer(), NONE)
+          .run(VERSION, null);
     }
     assertRepaired(other, id);
   }

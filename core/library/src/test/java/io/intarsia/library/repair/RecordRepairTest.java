@@ -19,7 +19,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.Access;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
@@ -350,7 +350,7 @@ class RecordRepairTest {
    */
   private void writeRecordsWithoutAuthors() throws IOException {
     Files.delete(catalog());
-    try (Store opened = Store.open(StoreLocation.of(store), Access.WRITE, keys)) {
+    try (Store opened = Store.open(StoreBackend.of(store), Access.WRITE, keys)) {
       opened.commit(
           null,
           records -> {

@@ -7,6 +7,7 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
@@ -56,7 +57,7 @@ class StoredFindingsTest {
   }
 
   private List<ScanFindings> list() throws IOException {
-    return Libraries.findings(library).list();
+    return LocalServices.of(library).findings().list();
   }
 
   @Test
@@ -110,14 +111,14 @@ class StoredFindingsTest {
   void onlyANewFindingRevokesAcceptance() throws IOException {
     scan(library, "", 1, true, "a", "b");
     String key = list().getFirst().key();
-    Libraries.findings(library).accept("web", key, true);
+    LocalServices.of(library).findings().accept("web", key, true);
     checkIn();
     scan(library, "", 2, true, "b");
     assertThat(list())
         .singleElement()
         .matches(found -> found.isAccepted() && found.key().equals(key));
     scan(library, "", 2, true, "c");
-    Libraries.findings(library).accept("web", key, true);
+    LocalServices.of(library).findings().accept("web", key, true);
     assertThat(list())
         .singleElement()
         .matches(found -> !found.isAccepted() && !found.key().equals(key));
@@ -128,7 +129,7 @@ class StoredFindingsTest {
   void noticesANewFindingAmongAnyNumber(int count) throws IOException {
     List<Integer> marks = new ArrayList<>(IntStream.range(0, count).boxed().toList());
     report(1, marks, List.of());
-    Libraries.findings(library).accept("web", list().getFirst().key(), true);
+    LocalServices.of(library).findings().accept("web", list().getFirst().key(), true);
     report(1, marks.reversed(), List.of());
     assertThat(list().getFirst().isAccepted()).isTrue();
     marks.add(Integer.MAX_VALUE);
@@ -141,7 +142,7 @@ class StoredFindingsTest {
     report(1, List.of(), List.of(1, 2, 3));
     assertThat(list()).isEmpty();
     report(1, List.of(1, 2, 3), List.of());
-    Libraries.findings(library).accept("web", list().getFirst().key(), true);
+    LocalServices.of(library).findings().accept("web", list().getFirst().key(), true);
     report(1, List.of(), List.of(1, 2, 3, 4));
     assertThat(list()).singleElement().matches(found -> found.count() == 3 && found.isAccepted());
     checkIn();
@@ -167,10 +168,10 @@ class StoredFindingsTest {
         Library outsider =
             Libraries.forUser(library, new Principal("stranger.test", Set.of(), false))) {
       scan(reader, "", 1, true);
-      String key = Libraries.findings(reader).list().getFirst().key();
-      assertThatThrownBy(() -> Libraries.findings(reader).accept("web", key, true))
+      String key = LocalServices.of(reader).findings().list().getFirst().key();
+      assertThatThrownBy(() -> LocalServices.of(reader).findings().accept("web", key, true))
           .isInstanceOf(NotAllowedException.class);
-      assertThat(Libraries.findings(outsider).list()).isEmpty();
+      assertThat(LocalServices.of(outsider).findings().list()).isEmpty();
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.spare.EssentialFile;
@@ -45,7 +46,7 @@ class ServiceFilesTest {
   @Test
   void writesListsAndDeletesFiles() throws IOException {
     try (Library library = Libraries.create(directory.resolve("store"), 1 << 16)) {
-      ServiceFiles files = Libraries.serviceFiles(library);
+      ServiceFiles files = LocalServices.of(library).serviceFiles();
       assertThat(files.read("accounts")).isNull();
       files.change("accounts", before -> before + " one");
       files.change("accounts", before -> before + ", twö");
@@ -121,10 +122,10 @@ class ServiceFilesTest {
   @Test
   void appliesAllConcurrentChanges() throws Exception {
     try (Library library = Libraries.create(directory.resolve("store"), 1 << 16)) {
-      ServiceFiles files = Libraries.serviceFiles(library);
+      ServiceFiles files = LocalServices.of(library).serviceFiles();
       Callable<Boolean> change =
           () -> {
-            files.change("count", before -> (before == null ? "" : before) + "x");
+            files.change("tokens", before -> (before == null ? "" : before) + "x");
             return true;
           };
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -132,14 +133,14 @@ class ServiceFilesTest {
           assertThat(done.get()).isTrue();
         }
       }
-      assertThat(files.read("count")).hasSize(20);
+      assertThat(files.read("tokens")).hasSize(20);
     }
   }
 
   @Test
   void reportsCorruptionAndDeniesNonAdministrators() throws IOException {
     try (Library library = Libraries.create(directory.resolve("store"), 1 << 16)) {
-      ServiceFiles files = Libraries.serviceFiles(library);
+      ServiceFiles files = LocalServices.of(library).serviceFiles();
       files.change("accounts", _ -> "somebody");
       Path file = directory.resolve("store/service/accounts.json");
       Files.writeString(file, Files.readString(file).replace("some", "each"));
@@ -148,7 +149,7 @@ class ServiceFilesTest {
       assertThatThrownBy(() -> files.read("accounts")).isInstanceOf(DamagedException.class);
       try (Library other =
           Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
-        assertThatThrownBy(() -> Libraries.serviceFiles(other))
+        assertThatThrownBy(() -> LocalServices.of(other).serviceFiles())
             .isInstanceOf(NotAllowedException.class);
       }
     }
@@ -161,7 +162,7 @@ class ServiceFilesTest {
         Libraries.createEncrypted(
                 directory.resolve("store"), StoreOptions.ofChunkSize(1 << 16), secret)
             .library()) {
-      ServiceFiles files = Libraries.serviceFiles(library);
+      ServiceFiles files = LocalServices.of(library).serviceFiles();
       files.change("accounts", _ -> "somebody");
       assertThat(files.read("accounts")).isEqualTo("somebody");
       assertThat(Files.readAllBytes(directory.resolve("store/service/accounts.json")))

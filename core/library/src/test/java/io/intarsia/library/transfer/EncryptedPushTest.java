@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
@@ -63,7 +64,12 @@ class EncryptedPushTest {
       Stores.checkIn(plain, disks.resolve("v1"), "base", null, "first");
       Stores.checkIn(one, disks.resolve("v1"), "base", null, "first");
       Stores.checkIn(one, disks.resolve("v2"), "derived", new ImageReference("base", 1), "");
-      assertThat(one.transfer().offer(new ImageReference("base", 1)).version().id())
+      assertThat(
+              LibraryServices.of(one)
+                  .transfer()
+                  .offer(new ImageReference("base", 1))
+                  .version()
+                  .id())
           .isEqualTo(plain.versions("base").getFirst().id());
       Stores.push(one, "base", two);
       assertThat(Stores.push(one, "derived", two).sentBytes()).isLessThan(MAX_DELTA_BYTES);

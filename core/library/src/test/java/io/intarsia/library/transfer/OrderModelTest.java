@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
@@ -54,12 +55,12 @@ class OrderModelTest {
     private volatile Duration skew = Duration.ZERO;
 
     Host() throws IOException {
-      StoreLocation real = StoreLocation.of(directory.resolve("store" + hosts.size()));
+      StoreBackend real = StoreBackend.of(directory.resolve("store" + hosts.size()));
       Callable<?> coordination =
           () -> replacing(Coordination.class, real.coordination(), "now", () -> time.plus(skew));
       library =
           Libraries.create(
-              replacing(StoreLocation.class, real, "coordination", coordination),
+              replacing(StoreBackend.class, real, "coordination", coordination),
               StoreOptions.ofChunkSize(4096));
       hosts.add(this);
     }
@@ -91,7 +92,11 @@ class OrderModelTest {
     Host pullAll(Host from) throws IOException {
       tick();
       new PushAll(
-              from.library.transfer(), library.transfer(), Progress.none(), null, RateLimit.NONE)
+              LibraryServices.of(from.library).transfer(),
+              LibraryServices.of(library).transfer(),
+              Progress.none(),
+              null,
+              RateLimit.NONE)
           .run(_ -> {});
       return this;
     }

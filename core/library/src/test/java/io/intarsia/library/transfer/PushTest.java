@@ -9,7 +9,7 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.fixture.Shell;
@@ -43,13 +43,14 @@ class PushTest {
 
   @TempDir static Path disks = Path.of("");
   @TempDir Path directory = Path.of("");
-  private Library from;
-  private Library to;
+  private LibraryServices from;
+  private LibraryServices to;
 
   @BeforeAll
   static void makeDisks() throws IOException {
     Stores.makeDisks(disks);
-    try (Library sender = Libraries.create(disks.resolve("from"), 1 << 16)) {
+    try (LibraryServices sender =
+        LibraryServices.of(Libraries.create(disks.resolve("from"), 1 << 16))) {
       Stores.checkIn(sender, disks.resolve("v1"), "base", null, "the first");
       Stores.checkIn(sender, disks.resolve("v2"), "derived", BASE, "the second");
     }
@@ -58,8 +59,8 @@ class PushTest {
   @BeforeEach
   void create() throws IOException {
     Shell.run(disks, "cp -a from '" + directory + "'");
-    from = Libraries.open(directory.resolve("from"));
-    to = Libraries.create(directory.resolve("to"), 1 << 14);
+    from = LibraryServices.of(Libraries.open(directory.resolve("from")));
+    to = LibraryServices.of(Libraries.create(directory.resolve("to"), 1 << 14));
   }
 
   @AfterEach
@@ -238,7 +239,8 @@ class PushTest {
     // Only the interrupted group and the list of fingerprints are sent again.
     long limit = whole - arrived + Group.MAX_BYTES + 100_000;
     assertThat(limit).as("a limit that a new start would exceed").isLessThan(arrived);
-    try (Library interrupted = Libraries.create(directory.resolve("second"), 1 << 16)) {
+    try (LibraryServices interrupted =
+        LibraryServices.of(Libraries.create(directory.resolve("second"), 1 << 16))) {
       for (long bytes : new long[] {1000, arrived, whole / 20}) {
         Transfer broken = failingAfter(interrupted.transfer(), bytes);
         assertThatThrownBy(

@@ -6,7 +6,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ class PushedFramesTest {
         Stores.checkIn(from, directory.resolve("v" + version), "web", null, "update");
         Stores.push(from, "web@" + version, to);
       }
-      assertThat(StoreLocation.of(store).storedBytes(PackLayout.PREFIX))
+      assertThat(StoreBackend.of(store).storedBytes(PackLayout.PREFIX))
           .isBetween(3L * FILE_BYTES, 3L * FILE_BYTES + 50_000);
 
       to.optimize(List.of(), false, Progress.none());

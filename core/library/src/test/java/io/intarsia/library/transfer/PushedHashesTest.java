@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.manifest.Kinds;
 import io.intarsia.library.progress.Progress;
@@ -42,11 +42,11 @@ class PushedHashesTest {
   private static final byte[] NO_HASH = new byte[0];
 
   @TempDir static Path disks;
-  private static Library original;
+  private static LibraryServices original;
 
   @TempDir Path directory;
-  private Library copy;
-  private Library user;
+  private LibraryServices copy;
+  private LibraryServices user;
 
   /** The contents of the first version. */
   private final List<Fingerprint> contents = new ArrayList<>();
@@ -64,7 +64,7 @@ class PushedHashesTest {
           mke2fs -q -t ext4 -d tree v$v 3m
         done
         """);
-    original = Libraries.create(disks.resolve("store"), 1 << 16);
+    original = LibraryServices.of(Libraries.create(disks.resolve("store"), 1 << 16));
     Stores.checkIn(original, disks.resolve("v1"), "web", null, "first");
     Stores.checkIn(original, disks.resolve("v2"), "web", null, "second");
   }
@@ -76,8 +76,8 @@ class PushedHashesTest {
 
   @BeforeEach
   void createCopy() throws IOException {
-    copy = Libraries.create(directory.resolve("copy"), 1 << 16);
-    user = Libraries.forUser(copy, new Principal("builder", Set.of(), false));
+    copy = LibraryServices.of(Libraries.create(directory.resolve("copy"), 1 << 16));
+    user = LibraryServices.of(Libraries.forUser(copy, new Principal("builder", Set.of(), false)));
   }
 
   @AfterEach
@@ -104,7 +104,8 @@ class PushedHashesTest {
   void pullsFromAStoreThatLacksTheHashes() throws IOException {
     pushFirstVersion(NO_HASH);
     Stores.push(original, "web@2", user);
-    try (Library third = Libraries.create(directory.resolve("third"), 1 << 16)) {
+    try (LibraryServices third =
+        LibraryServices.of(Libraries.create(directory.resolve("third"), 1 << 16))) {
       Stores.push(original, "web@1", third);
       assertThatThrownBy(() -> push(inexactSender(user), 2, third))
           .hasMessageContaining("upgrade this client");
@@ -130,7 +131,7 @@ class PushedHashesTest {
     return hashes;
   }
 
-  private static void push(Transfer from, int version, Library to) throws IOException {
+  private static void push(Transfer from, int version, LibraryServices to) throws IOException {
     new PushVersion(from, to.transfer(), Progress.none())
         .run(new ImageReference("web", version), null);
   }
@@ -169,7 +170,7 @@ class PushedHashesTest {
   }
 
   /** Uses contents as delta bases, although their attributes may differ between stores. */
-  private Transfer inexactSender(Library library) {
+  private Transfer inexactSender(LibraryServices library) {
     Transfer real = library.transfer();
     InvocationHandler handler =
         (_, method, arguments) ->

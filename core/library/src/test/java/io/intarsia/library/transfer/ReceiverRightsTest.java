@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DiskManifest;
@@ -43,8 +43,8 @@ class ReceiverRightsTest {
 
   @TempDir static Path disks = Path.of("");
   @TempDir Path directory = Path.of("");
-  private Library administrator;
-  private Library user;
+  private LibraryServices administrator;
+  private LibraryServices user;
   private Transfer receiver;
   private SentVersion secret;
 
@@ -55,10 +55,12 @@ class ReceiverRightsTest {
 
   @BeforeEach
   void create() throws IOException {
-    administrator = Libraries.create(directory.resolve("store"), 1 << 16);
+    administrator = LibraryServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     Stores.checkIn(administrator, disks.resolve("v1"), "secret", null, "hidden");
     secret = administrator.transfer().offer(new ImageReference("secret", null)).version();
-    user = Libraries.forUser(administrator, new Principal("anna.test", Set.of(), false));
+    user =
+        LibraryServices.of(
+            Libraries.forUser(administrator, new Principal("anna.test", Set.of(), false)));
     receiver = user.transfer();
   }
 
@@ -96,7 +98,8 @@ class ReceiverRightsTest {
   /** A user who has the same data can push it, but must send all of it. */
   @Test
   void userMustResendDataThatOnlyOthersCanRead() throws IOException {
-    try (Library own = Libraries.create(directory.resolve("own"), 1 << 16)) {
+    try (LibraryServices own =
+        LibraryServices.of(Libraries.create(directory.resolve("own"), 1 << 16))) {
       Stores.checkIn(own, disks.resolve("v1"), "mine", null, "own");
       Stores.checkIn(own, disks.resolve("v2"), "mine", null, "own");
       assertThat(Stores.push(own, "mine@1", user).sentBytes()).isGreaterThan(3_000_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.maintenance.VerifyRequest;
@@ -46,7 +47,8 @@ final class Stores {
   }
 
   static PushResult push(Library from, String version, Library to) throws IOException {
-    return new PushVersion(from.transfer(), to.transfer(), Progress.none())
+    return new PushVersion(
+            LibraryServices.of(from).transfer(), LibraryServices.of(to).transfer(), Progress.none())
         .run(ImageReference.parse(version), null);
   }
 

@@ -1,8 +1,8 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.store.ServicePaths;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -64,7 +64,7 @@ public record DirectorySource(Path root) implements MirrorSource {
   }
 
   private BlobStore blobs() {
-    return StoreLocation.of(root).blobs();
+    return StoreBackend.of(root).blobs();
   }
 
   @Override

@@ -2,9 +2,9 @@ package io.intarsia.mirror.read;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Reserve;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlobs;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A mirror as a read-only store. Its catalog, caches and live images are in a local directory. */
-public final class MirrorLocation implements StoreLocation, AutoCloseable {
+public final class MirrorLocation implements StoreBackend, AutoCloseable {
   private static final long MAX_CACHE_BYTES = 10L << 30;
   private static final double CACHE_SHARE = 0.25;
   private static final long RECORD_CACHE_BYTES = 1L << 30;
@@ -36,7 +36,7 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
   private final MetadataFiles metadata;
   private final CheckpointRecords records;
   private final String id;
-  private final StoreLocation local;
+  private final StoreBackend local;
   private final RangeCache cache;
   private final Downloads downloads;
   private final BlobStore scratch = new MemoryBlobs();
@@ -88,7 +88,7 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
           directory.resolve(folder),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
-    this.local = StoreLocation.of(directory);
+    this.local = StoreBackend.of(directory);
     local.coordination().sweep(); // no gc cleans up after killed commands here
     this.cache = new RangeCache(directory.resolve("cache/data"), MAX_CACHE_BYTES);
     this.downloads = new Downloads(cache, new DataFiles(client), client.backgroundThreads());

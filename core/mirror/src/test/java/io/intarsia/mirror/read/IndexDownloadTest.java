@@ -7,7 +7,7 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SimilarChunk;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
@@ -82,7 +82,7 @@ class IndexDownloadTest {
 
   /** Each night changes scattered chunks, half of them slightly. Returns the last night's root. */
   private Fingerprint create(boolean encrypts, int chunks, int nights) throws IOException {
-    StoreLocation location = StoreLocation.of(mirror);
+    StoreBackend location = StoreBackend.of(mirror);
     try (Store store =
         encrypts
             ? Store.createEncrypted(location, StoreOptions.DEFAULT, KEY.secret()).store()
@@ -250,7 +250,7 @@ class IndexDownloadTest {
           for (Fingerprint chunk : kept) {
             packs.add(mirror.resolve(PackLayout.key(store.reader().require(chunk).frame().pack())));
           }
-          try (Store source = Store.open(StoreLocation.of(mirror), Access.WRITE, KEY)) {
+          try (Store source = Store.open(StoreBackend.of(mirror), Access.WRITE, KEY)) {
             List<Fingerprint> roots = List.of(root(source, kept), root(source, others));
             Gc.run(source, () -> new RootsSource.Roots(roots, 0));
           }

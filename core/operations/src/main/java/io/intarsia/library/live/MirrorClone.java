@@ -5,7 +5,7 @@ import io.intarsia.catalog.Version;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.ManifestHistory;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public record MirrorClone(LiveRecord live, BaseState state) {
     List<MirrorClone> clones = new ArrayList<>();
     List<LiveRecord> listed;
     try {
-      listed = MirrorLiveFile.read(store, StoreLocation.of(directory)).images();
+      listed = MirrorLiveFile.read(store, StoreBackend.of(directory)).images();
     } catch (DamagedException e) {
       throw new DamagedException(directory.resolve(e.file()).toString(), e.what());
     }

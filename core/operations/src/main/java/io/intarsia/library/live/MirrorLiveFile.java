@@ -5,7 +5,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
@@ -51,7 +51,7 @@ final class MirrorLiveFile {
     return read(workspace, workspace.location());
   }
 
-  static MirrorLiveFile read(Workspace workspace, StoreLocation state) throws IOException {
+  static MirrorLiveFile read(Workspace workspace, StoreBackend state) throws IOException {
     BlobStore blobs = workspace.keys().blobs(state.blobs());
     try {
       byte[] bytes = files(blobs).read();

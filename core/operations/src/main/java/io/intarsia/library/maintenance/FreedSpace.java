@@ -1,7 +1,7 @@
 package io.intarsia.library.maintenance;
 
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.gc.GcPlan;
 import io.intarsia.store.gc.StoreGcResult;
 import java.io.IOException;
@@ -18,7 +18,7 @@ final class FreedSpace {
   }
 
   GcResult after(StoreGcResult done) throws IOException {
-    StoreLocation location = workspace.location();
+    StoreBackend location = workspace.location();
     long orphanedBytes = location.collectObjects();
     if (location.host() != null) {
       workspace.reopenStore(); // gc's own session also delays deletions

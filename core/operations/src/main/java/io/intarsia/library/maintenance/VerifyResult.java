@@ -1,6 +1,6 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -53,7 +53,7 @@ public record VerifyResult(
         orphanedBytes);
   }
 
-  VerifyResult with(List<Damage> more, StoreLocation.Orphans orphans) {
+  VerifyResult with(List<Damage> more, StoreBackend.Orphans orphans) {
     return new VerifyResult(
         checkedChunks,
         checkedBytes,

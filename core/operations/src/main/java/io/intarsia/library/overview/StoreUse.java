@@ -1,6 +1,6 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ public record StoreUse(
 
   /** The size of a file system. */
   public record Disk(long freeBytes, long totalBytes) {
-    static @Nullable Disk of(StoreLocation location) throws IOException {
+    static @Nullable Disk of(StoreBackend location) throws IOException {
       if (location.host() != null) {
         return null;
       }

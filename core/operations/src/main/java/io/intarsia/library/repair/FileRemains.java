@@ -1,7 +1,7 @@
 package io.intarsia.library.repair;
 
 import io.intarsia.store.ServicePaths;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.inventory.ServiceText;
@@ -19,7 +19,7 @@ final class FileRemains {
   private FileRemains() {}
 
   /** Whether the stored files end with the same checksum, or differ in nothing else. */
-  static boolean match(StoreLocation store, String damaged, StoreLocation source, String intact)
+  static boolean match(StoreBackend store, String damaged, StoreBackend source, String intact)
       throws IOException {
     try {
       byte[] own = Blobs.readAll(store.blobs(), damaged, MAX_BYTES);

@@ -2,7 +2,7 @@ package io.intarsia.library.repair;
 
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.heal.PackParity.Outcome;
 import io.intarsia.store.heal.StoreParity;
 import java.io.IOException;
@@ -14,7 +14,7 @@ public final class Heal {
   private Heal() {}
 
   /** Checks every pack against its parity and repairs any differences. */
-  public static HealResult run(StoreLocation location, Progress progress) throws IOException {
+  public static HealResult run(StoreBackend location, Progress progress) throws IOException {
     long start = System.nanoTime();
     Map<String, Outcome> packs;
     try (Position position = new Position(progress, "healing")) {

@@ -6,7 +6,7 @@ import io.intarsia.library.live.RestoredCommit;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.workspace.LostCommit;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.List;
  */
 record LostChanges(Workspace workspace, List<String> notes) {
   void recover() throws IOException {
-    StoreLocation location = workspace.location();
+    StoreBackend location = workspace.location();
     boolean isLogCut = location.hasLostChanges();
     List<LostCommit> commits = missingCommits();
     if (!isLogCut && commits.isEmpty()) {

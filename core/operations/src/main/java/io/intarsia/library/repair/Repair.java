@@ -19,10 +19,10 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
@@ -63,7 +63,7 @@ import java.util.TreeSet;
  */
 public final class Repair {
   private final Workspace workspace;
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final List<Path> from;
   private final KeySource fromKeys;
   private final Progress progress;
@@ -75,7 +75,7 @@ public final class Repair {
   private long lost;
   private long restored;
   private boolean ignoresMirror;
-  private List<StoreLocation> mirrors = List.of();
+  private List<StoreBackend> mirrors = List.of();
 
   /** Repairs from these stores and image files; {@code fromKeys} unlocks encrypted stores. */
   public Repair(Workspace workspace, List<Path> from, KeySource fromKeys, Progress progress) {
@@ -87,7 +87,7 @@ public final class Repair {
   }
 
   /** Adds sources that are tried last, because reading them means downloading. */
-  public Repair withMirrors(List<StoreLocation> sources) {
+  public Repair withMirrors(List<StoreBackend> sources) {
     mirrors = List.copyOf(sources);
     return this;
   }
@@ -185,7 +185,7 @@ public final class Repair {
       if (after.damaged().stream()
           .anyMatch(each -> !isHold(each) && !DamagedLayers.includes(each))) {
         notes.addAll(
-            MirrorHint.lines(workspace, mirrors.stream().map(StoreLocation::name).toList()));
+            MirrorHint.lines(workspace, mirrors.stream().map(StoreBackend::name).toList()));
       }
       return result(files, after);
     }

@@ -2,8 +2,8 @@ package io.intarsia.library.repair;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreHeader;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.object.StoredObject;
@@ -28,14 +28,14 @@ final class RepairSources implements AutoCloseable {
    * @throws LibraryException if a source is unusable
    */
   static RepairSources open(
-      Path repaired, List<Path> from, List<StoreLocation> mirrors, KeySource keys)
+      Path repaired, List<Path> from, List<StoreBackend> mirrors, KeySource keys)
       throws IOException {
     RepairSources all = new RepairSources();
     try {
       for (Path path : from) {
         all.sources.add(open(repaired, path, keys));
       }
-      for (StoreLocation mirror : mirrors) {
+      for (StoreBackend mirror : mirrors) {
         all.sources.add(StoreRepairSource.open(mirror, keys));
       }
       return all;
@@ -59,7 +59,7 @@ final class RepairSources implements AutoCloseable {
       throw new LibraryException(
           "'" + path + "' is the store being repaired; specify a different source");
     }
-    return StoreRepairSource.open(StoreLocation.of(path), keys);
+    return StoreRepairSource.open(StoreBackend.of(path), keys);
   }
 
   List<RepairSource> list() {

@@ -11,7 +11,7 @@ import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.StoreCatalog;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.error.KeyException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreRepairSource(String name, Store store) implements RepairSource {
   /** Opens a store, asking for its key if needed; throws {@link LibraryException} if unreadable. */
-  static StoreRepairSource open(StoreLocation location, KeySource keys) throws IOException {
+  static StoreRepairSource open(StoreBackend location, KeySource keys) throws IOException {
     try {
       return new StoreRepairSource(
           location.name(),

@@ -11,7 +11,7 @@ import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.index.IndexView;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class StoredSpace implements SpaceService {
   }
 
   private boolean isSmall(Workspace workspace) throws IOException {
-    StoreLocation location = workspace.location();
+    StoreBackend location = workspace.location();
     return location.host() == null
         && !location.isMirror()
         && workspace.read(Catalog::images).stream().mapToLong(Image::versionCount).sum()
@@ -105,7 +105,7 @@ public final class StoredSpace implements SpaceService {
   }
 
   private record Sizes(long packs, long parity, long index) {
-    static Sizes of(StoreLocation location) throws IOException {
+    static Sizes of(StoreBackend location) throws IOException {
       return new Sizes(
           location.storedBytes("packs/"),
           location.storedBytes("heal/"),

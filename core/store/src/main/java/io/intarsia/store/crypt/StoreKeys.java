@@ -1,6 +1,6 @@
 package io.intarsia.store.crypt;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.Fingerprints;
@@ -51,7 +51,7 @@ public interface StoreKeys {
   }
 
   /** Whether a store is encrypted, also when its keys are lost. */
-  static boolean exist(StoreLocation location) throws IOException {
+  static boolean exist(StoreBackend location) throws IOException {
     BlobStore raw = location.blobs();
     return KeyFile.exists(raw) || LostKeys.areLost(raw);
   }
@@ -62,7 +62,7 @@ public interface StoreKeys {
    * @throws io.intarsia.store.error.KeyException if the key is missing or wrong
    * @throws io.intarsia.store.error.DamagedException if both key files are damaged or missing
    */
-  static StoreKeys open(StoreLocation location, KeySource source) throws IOException {
+  static StoreKeys open(StoreBackend location, KeySource source) throws IOException {
     return open(location.blobs(), source);
   }
 

@@ -2,7 +2,7 @@ package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreParts;
 import io.intarsia.store.StoreProgress;
 import io.intarsia.store.cache.CacheDirectory;
@@ -76,7 +76,7 @@ public final class Gc {
    * Deletes packs that an earlier gc had to leave for sessions that have since ended. Call this
    * whenever a session ends. A running gc deletes them itself.
    */
-  public static void deleteCondemned(StoreLocation location, StoreKeys keys) throws IOException {
+  public static void deleteCondemned(StoreBackend location, StoreKeys keys) throws IOException {
     Coordination coordination = location.coordination();
     ParityBlobs files = new ParityBlobs(location.blobs(), 0, Runnable::run);
     CondemnedFiles condemned = new CondemnedFiles(keys.blobs(files), coordination, 0);

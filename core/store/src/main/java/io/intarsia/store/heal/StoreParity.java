@@ -1,7 +1,7 @@
 package io.intarsia.store.heal;
 
 import io.intarsia.store.PackId;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Repairs a store's packs from parity, without needing its keys. Blocks gc meanwhile. */
-public record StoreParity(StoreLocation location) {
+public record StoreParity(StoreBackend location) {
   /** Checks and repairs the chosen packs, and returns the outcome for each file. */
   public Map<String, Outcome> heal(Predicate<PackId> chosen, StoreProgress progress)
       throws IOException {

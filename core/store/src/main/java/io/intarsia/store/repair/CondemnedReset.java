@@ -1,6 +1,6 @@
 package io.intarsia.store.repair;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
@@ -17,7 +17,7 @@ public final class CondemnedReset {
    * Replaces the file, with an epoch later than any live session has seen. The caller must then
    * rebuild the index, which retires incomplete objects.
    */
-  public static void run(StoreLocation location, StoreKeys keys) throws IOException {
+  public static void run(StoreBackend location, StoreKeys keys) throws IOException {
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();
         var _ = coordination.lock(Coordination.Lock.GC);

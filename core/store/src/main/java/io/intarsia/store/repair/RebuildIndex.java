@@ -2,7 +2,7 @@ package io.intarsia.store.repair;
 
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.store.PackId;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
@@ -74,12 +74,12 @@ public final class RebuildIndex {
    *
    * @throws io.intarsia.store.error.DamagedException if {@code condemned} is damaged
    */
-  public static RebuildResult run(StoreLocation location) throws IOException {
+  public static RebuildResult run(StoreBackend location) throws IOException {
     return run(location, StoreKeys.open(location, KeySource.NONE), (_, _) -> {});
   }
 
   /** Also supports encrypted stores; {@code progress} receives the bytes of packs indexed. */
-  public static RebuildResult run(StoreLocation location, StoreKeys keys, StoreProgress progress)
+  public static RebuildResult run(StoreBackend location, StoreKeys keys, StoreProgress progress)
       throws IOException {
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();

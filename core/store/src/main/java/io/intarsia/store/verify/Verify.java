@@ -3,9 +3,9 @@ package io.intarsia.store.verify;
 import io.intarsia.store.PackId;
 import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the files of a store. It works without an index, and writes only its own state. */
 public final class Verify {
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final BlobStore originals;
   private final BlobStore blobs;
   private final Fingerprints fingerprints;
@@ -48,7 +48,7 @@ public final class Verify {
   private long allBytes;
 
   private Verify(
-      StoreLocation location, StoreKeys keys, VerifyOptions options, StoreProgress progress) {
+      StoreBackend location, StoreKeys keys, VerifyOptions options, StoreProgress progress) {
     this.location = location;
     this.fingerprints = keys.fingerprints();
     this.originals = location.originals();
@@ -66,12 +66,12 @@ public final class Verify {
    * @throws NoSuchStoreException if there is no store at all
    */
   public static StoreVerifyResult run(
-      StoreLocation location, VerifyOptions options, StoreProgress progress) throws IOException {
+      StoreBackend location, VerifyOptions options, StoreProgress progress) throws IOException {
     return run(location, StoreKeys.open(location, KeySource.NONE), options, progress);
   }
 
   public static StoreVerifyResult run(
-      StoreLocation location, StoreKeys keys, VerifyOptions options, StoreProgress progress)
+      StoreBackend location, StoreKeys keys, VerifyOptions options, StoreProgress progress)
       throws IOException {
     return run(location, keys, options, (_, _) -> {}, progress);
   }
@@ -80,7 +80,7 @@ public final class Verify {
    * @param records receives the payload and number of each intact record that is read
    */
   public static StoreVerifyResult run(
-      StoreLocation location,
+      StoreBackend location,
       StoreKeys keys,
       VerifyOptions options,
       ObjLongConsumer<byte[]> records,
@@ -98,7 +98,7 @@ public final class Verify {
     }
   }
 
-  private static @Nullable Session beginSession(StoreLocation location) throws IOException {
+  private static @Nullable Session beginSession(StoreBackend location) throws IOException {
     try {
       return location.coordination().begin();
     } catch (FileSystemException e) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -51,7 +51,7 @@ class IndexPlacesTest {
       }
       inserter.seal();
     }
-    BlobStore files = StoreLocation.of(directory).blobs();
+    BlobStore files = StoreBackend.of(directory).blobs();
     BlobStore remote =
         new ForwardingBlobs(files) {
           @Override

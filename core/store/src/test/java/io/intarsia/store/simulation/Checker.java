@@ -6,7 +6,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.Access;
 import io.intarsia.store.SerialStores;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
@@ -138,7 +138,7 @@ final class Checker {
     Path directory = process.getPath(Run.STORE);
     StoreKeys opened = keys.any(world.random()).open(process);
     VerifyOptions options = new VerifyOptions(100, 1);
-    assertThat(Verify.run(StoreLocation.of(directory), opened, options, (done, of) -> {}).damaged())
+    assertThat(Verify.run(StoreBackend.of(directory), opened, options, (done, of) -> {}).damaged())
         .isEmpty();
     world.terminate(process);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.Secret;
@@ -45,7 +45,7 @@ final class Keys {
   record Held(long number, @Nullable Secret secret) {
     StoreKeys open(SimFileSystem process) throws IOException {
       return StoreKeys.open(
-          StoreLocation.of(process.getPath(Run.STORE)),
+          StoreBackend.of(process.getPath(Run.STORE)),
           () -> {
             if (secret == null) {
               throw new AssertionError("the store was not made with keys");

@@ -7,7 +7,7 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SerialStores;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyChanges;
@@ -173,7 +173,7 @@ class KilledRotationTest {
     VerifyOptions options = new VerifyOptions(100, 1);
     assertThat(
             Verify.run(
-                    StoreLocation.of(process.getPath(Run.STORE)), opened, options, (done, of) -> {})
+                    StoreBackend.of(process.getPath(Run.STORE)), opened, options, (done, of) -> {})
                 .damaged())
         .isEmpty();
     world.terminate(process);

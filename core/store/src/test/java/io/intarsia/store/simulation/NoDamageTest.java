@@ -7,7 +7,7 @@ import io.intarsia.store.Inserter;
 import io.intarsia.store.SerialStores;
 import io.intarsia.store.SimilarChunk;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyChanges;
@@ -100,7 +100,7 @@ class NoDamageTest {
     for (String directory : world.disk().children(Run.STORE + "/packs")) {
       process.misreadOnce(world.disk().children(directory));
     }
-    RebuildIndex.run(StoreLocation.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
+    RebuildIndex.run(StoreBackend.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
     assertThat(verify(process, opened).damaged()).isEmpty();
     try (Store store = open()) {
       for (var version : VersionRecord.versions(store.records()).entrySet()) {
@@ -130,7 +130,7 @@ class NoDamageTest {
     try {
       StoreVerifyResult result =
           Verify.run(
-              StoreLocation.of(process.getPath(Run.STORE)),
+              StoreBackend.of(process.getPath(Run.STORE)),
               second,
               ALL,
               (_, _) -> {
@@ -166,7 +166,7 @@ class NoDamageTest {
     SimFileSystem process = world.process(null);
     StoreKeys opened = keys.held(1).open(process);
     if (indexIsRebuilt) {
-      RebuildIndex.run(StoreLocation.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
+      RebuildIndex.run(StoreBackend.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
     }
     for (int collections = 0; collections < 4; collections++) {
       assertThat(verify(process, opened).damaged())
@@ -253,7 +253,7 @@ class NoDamageTest {
 
   private static StoreVerifyResult verify(SimFileSystem process, StoreKeys opened)
       throws IOException {
-    return Verify.run(StoreLocation.of(process.getPath(Run.STORE)), opened, ALL, (_, _) -> {});
+    return Verify.run(StoreBackend.of(process.getPath(Run.STORE)), opened, ALL, (_, _) -> {});
   }
 
   private void create() throws IOException {

@@ -6,7 +6,7 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SerialStores;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.StoreKeys;
@@ -69,7 +69,7 @@ final class Script implements World.Task {
   private void runProcess(SimFileSystem process, StoreKeys opened) throws IOException {
     Path directory = process.getPath(Run.STORE);
     switch (random.nextInt(16)) {
-      case 0 -> RebuildIndex.run(StoreLocation.of(directory), opened, (_, _) -> {});
+      case 0 -> RebuildIndex.run(StoreBackend.of(directory), opened, (_, _) -> {});
       case 1 -> verify(process, opened);
       case 2, 3 -> {
         try (Store store = SerialStores.open(directory, Access.READ, opened)) {
@@ -207,7 +207,7 @@ final class Script implements World.Task {
     VerifyOptions options = new VerifyOptions(100, 1);
     Path directory = process.getPath(Run.STORE);
     var damaged =
-        Verify.run(StoreLocation.of(directory), opened, options, (done, of) -> {}).damaged();
+        Verify.run(StoreBackend.of(directory), opened, options, (done, of) -> {}).damaged();
     if (!process.sawDamage()) {
       assertThat(damaged)
           .allMatch(damage -> damage.isLeftBehind() || damage.what().contains("(injected)"));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SerialStores;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
@@ -212,7 +212,7 @@ class UnsyncedRenameTest {
     return Run.open(process, StoreKeys.none());
   }
 
-  private static StoreLocation location(SimFileSystem process) {
-    return StoreLocation.of(process.getPath(Run.STORE));
+  private static StoreBackend location(SimFileSystem process) {
+    return StoreBackend.of(process.getPath(Run.STORE));
   }
 }

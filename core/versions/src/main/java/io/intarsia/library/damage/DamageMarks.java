@@ -4,7 +4,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.store.PackId;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.StoreKeys;
@@ -53,7 +53,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
   }
 
   /** Reads what is known of a store; nothing where the file is missing or damaged. */
-  public static DamageMarks read(StoreLocation location, StoreKeys keys) throws IOException {
+  public static DamageMarks read(StoreBackend location, StoreKeys keys) throws IOException {
     try {
       BlobStore blobs = keys.blobs(location.blobs());
       return decode(Blobs.readAll(blobs, KEY, MAX_BYTES));
@@ -63,7 +63,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
   }
 
   /** Saves these marks if the store is writable. */
-  public void write(StoreLocation location, StoreKeys keys) throws IOException {
+  public void write(StoreBackend location, StoreKeys keys) throws IOException {
     if (equals(read(location, keys)) && !(equals(NONE) && exists(location))) {
       return;
     }
@@ -81,7 +81,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
     }
   }
 
-  private static boolean exists(StoreLocation location) throws IOException {
+  private static boolean exists(StoreBackend location) throws IOException {
     return location.blobs().exists(KEY);
   }
 

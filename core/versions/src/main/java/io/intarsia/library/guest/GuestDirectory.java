@@ -8,6 +8,7 @@ import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
@@ -76,7 +77,7 @@ record GuestDirectory(ChunkReader reader, FileSystemManifest fs, String path) {
   private boolean visit(String name, IoConsumer<DirectoryEntry> action) throws IOException {
     try {
       TreePath found =
-          TreePath.find(
+          PathWalk.findIn(
               reader::readObject, fs, (path + name).getBytes(StandardCharsets.UTF_8), true);
       if (found != null) {
         action.accept(found.entry());

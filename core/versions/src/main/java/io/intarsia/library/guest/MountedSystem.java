@@ -100,7 +100,7 @@ public final class MountedSystem {
     Named named = found.named();
     SystemRoot system = found.system();
     if (system == null) {
-      return new MountedPath(TreePath.top(named.fileSystem()), named, mounts, null);
+      return new MountedPath(MountedPath.top(named.fileSystem()).path(), named, mounts, null);
     }
     system
         .mounts()

@@ -6,6 +6,7 @@ import io.intarsia.library.bootmenu.LoaderEntry;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
@@ -100,7 +101,7 @@ record OstreeBoot(
     byte[] path = (sysroot + "/" + link).getBytes(StandardCharsets.UTF_8);
     try {
       TreePath deployment =
-          link.isEmpty() ? null : TreePath.find(reader::readObject, fs, path, true);
+          link.isEmpty() ? null : PathWalk.findIn(reader::readObject, fs, path, true);
       if (deployment != null) {
         found.add(new String(deployment.path(), StandardCharsets.UTF_8));
       }

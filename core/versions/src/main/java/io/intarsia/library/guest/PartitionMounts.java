@@ -8,7 +8,6 @@ import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.Paths;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.TreePath;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
@@ -42,7 +41,8 @@ final class PartitionMounts {
       mounts.mark(problem.path(), problem.reason());
     }
     String problem = mounts.holds(guestRoot) ? guestRoot.problem() : null;
-    return new MountedPath(TreePath.top(partition.fileSystem()), partition, mounts.marks, problem);
+    return new MountedPath(
+        MountedPath.top(partition.fileSystem()).path(), partition, mounts.marks, problem);
   }
 
   /** The directory that a mount covers is in the file system of its parent. */

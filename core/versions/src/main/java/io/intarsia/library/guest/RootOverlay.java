@@ -8,6 +8,8 @@ import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredFileSystems.Named;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
@@ -113,7 +115,7 @@ record RootOverlay(MergedTree reader, StoredImage image) {
     Root merged =
         new Root(
             new Named(root.named().partition(), fs),
-            new SystemRoot(TreePath.top(fs), Map.of()),
+            new SystemRoot(MountedPath.top(fs).path(), Map.of()),
             place.name());
     return hasExtroot(fs)
         ? uncertain(merged, "its /etc/config/fstab moves the overlay to another device (extroot)")
@@ -123,7 +125,7 @@ record RootOverlay(MergedTree reader, StoredImage image) {
   /** The first boot links {@code .fs_state} to 1, and to 2 once it has finished. */
   private boolean isPending(FileSystemManifest overlay) throws IOException {
     byte[] path = "/.fs_state".getBytes(StandardCharsets.UTF_8);
-    TreePath state = TreePath.find(reader::readObject, overlay, path, false);
+    TreePath state = PathWalk.findIn(reader::readObject, overlay, path, false);
     return state != null && Arrays.equals(state.entry().target(), new byte[] {'1'});
   }
 
@@ -138,7 +140,7 @@ record RootOverlay(MergedTree reader, StoredImage image) {
 
   private @Nullable DirectoryEntry find(FileSystemManifest fs, String path) throws IOException {
     TreePath found =
-        TreePath.find(reader::readObject, fs, path.getBytes(StandardCharsets.UTF_8), true);
+        PathWalk.findIn(reader::readObject, fs, path.getBytes(StandardCharsets.UTF_8), true);
     return found == null ? null : found.entry();
   }
 
@@ -158,7 +160,9 @@ record RootOverlay(MergedTree reader, StoredImage image) {
   private static Root uncertain(Root root, String reason) {
     SystemRoot system = root.system();
     system =
-        system == null ? new SystemRoot(TreePath.top(root.named().fileSystem()), Map.of()) : system;
+        system == null
+            ? new SystemRoot(MountedPath.top(root.named().fileSystem()).path(), Map.of())
+            : system;
     return new Root(root.named(), system.uncertain(reason), root.overlay());
   }
 }

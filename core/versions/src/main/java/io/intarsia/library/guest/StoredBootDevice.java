@@ -9,6 +9,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
@@ -107,7 +108,7 @@ final class StoredBootDevice implements BootDevice {
     if (!entries.containsKey(path)) {
       byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
       Optional<TreePath> found =
-          read(() -> Optional.ofNullable(TreePath.find(reader::readObject, fs, bytes, true)));
+          read(() -> Optional.ofNullable(PathWalk.findIn(reader::readObject, fs, bytes, true)));
       entries.put(path, found.map(TreePath::entry).orElse(null));
     }
     return entries.get(path);

@@ -4,10 +4,10 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredFileSystems.Named;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
-import io.intarsia.library.view.TreePath;
 import io.intarsia.library.view.UnreadPlaces;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
@@ -112,10 +112,10 @@ final class SystemFinder {
       return choose(linux(nested));
     }
     Named only = candidates.getFirst();
-    if (TreePath.find(objects, only.fileSystem(), COMPOSEFS, false) == null) {
+    if (PathWalk.findIn(objects, only.fileSystem(), COMPOSEFS, false) == null) {
       return SystemChoice.of(new Root(only, null));
     }
-    SystemRoot top = new SystemRoot(TreePath.top(only.fileSystem()), Map.of());
+    SystemRoot top = new SystemRoot(MountedPath.top(only.fileSystem()).path(), Map.of());
     return SystemChoice.of(
         new Root(
             only, top.uncertain("that system is in a composefs image, which is not supported")));

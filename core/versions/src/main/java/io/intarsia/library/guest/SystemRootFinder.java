@@ -6,6 +6,7 @@ import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredFileSystems.Named;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
@@ -127,7 +128,7 @@ record SystemRootFinder(
   }
 
   private @Nullable TreePath find(String path, boolean follow) throws IOException {
-    return TreePath.find(objects, fs, path.getBytes(StandardCharsets.UTF_8), follow);
+    return PathWalk.findIn(objects, fs, path.getBytes(StandardCharsets.UTF_8), follow);
   }
 
   /** The deployment that boots, or else the newest. */

@@ -2,7 +2,7 @@ package io.intarsia.library.guest;
 
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.PathWalk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -50,7 +50,7 @@ final class WindowsScore {
     int count = 0;
     for (String name : names) {
       byte[] path = (directory + name).getBytes(StandardCharsets.UTF_8);
-      count += TreePath.find(objects, fs, path, false) == null ? 0 : 1;
+      count += PathWalk.findIn(objects, fs, path, false) == null ? 0 : 1;
     }
     return count;
   }

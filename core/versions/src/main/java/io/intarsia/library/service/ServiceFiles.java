@@ -29,23 +29,12 @@ public final class ServiceFiles {
   public static final int MAX_BYTES = ServiceText.MAX_BYTES;
 
   private final Workspaces workspaces;
-  private final boolean allowsForeign;
 
   /**
    * @param workspaces of an administrator
    */
   public ServiceFiles(Workspaces workspaces) {
-    this(workspaces, false);
-  }
-
-  private ServiceFiles(Workspaces workspaces, boolean allowsForeign) {
     this.workspaces = workspaces;
-    this.allowsForeign = allowsForeign;
-  }
-
-  /** The view for other programs, which cannot declare their files in {@link StoreFile}. */
-  public ServiceFiles withForeignFiles() {
-    return new ServiceFiles(workspaces, true);
   }
 
   /** Computes a file's new text from its current one. */
@@ -123,29 +112,29 @@ public final class ServiceFiles {
 
   /** Replaces a text, or deletes it, while no other process does. */
   public void change(String name, Change change) throws IOException {
-    workspaces.run(workspace -> replace(workspace, declared(name, allowsForeign), change, false));
+    workspaces.run(workspace -> replace(workspace, declared(name), change, false));
   }
 
   /** Changes a text within a running call. */
   public static void change(Workspace workspace, String name, Change change) throws IOException {
-    replace(workspace, declared(name, false), change, false);
+    replace(workspace, declared(name), change, false);
   }
 
   /** Replaces a text, treating it as missing if it is damaged and has no intact spare copy. */
   public void changeOrBeginAnew(String name, Change change) throws IOException {
-    workspaces.run(workspace -> replace(workspace, declared(name, allowsForeign), change, true));
+    workspaces.run(workspace -> replace(workspace, declared(name), change, true));
   }
 
   /** The variant for use within a running call. */
   public static void changeOrBeginAnew(Workspace workspace, String name, Change change)
       throws IOException {
-    replace(workspace, declared(name, false), change, true);
+    replace(workspace, declared(name), change, true);
   }
 
-  private static String declared(String name, boolean allowsForeign) {
+  private static String declared(String name) {
     String file = ServicePaths.of(name);
     StoreFile kind = StoreFile.require(file);
-    if (!allowsForeign && (kind == StoreFile.FOREIGN || kind == StoreFile.SERVICE_COPY)) {
+    if (kind == StoreFile.FOREIGN || kind == StoreFile.SERVICE_COPY) {
       throw new IllegalArgumentException(file + " is not declared in StoreFile");
     }
     return file;

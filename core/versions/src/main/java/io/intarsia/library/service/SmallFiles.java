@@ -11,7 +11,7 @@ import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeaderFile;
-import io.intarsia.store.StoreSettings;
+import io.intarsia.store.StoreSettingsFile;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.error.DamagedException;
@@ -84,7 +84,7 @@ public final class SmallFiles {
       switch (StoreFile.of(file)) {
         case HEADER -> StoreHeaderFile.read(raw, file);
         case KEYS -> EncryptedFiles.checkKeyFile(raw, file);
-        case SETTINGS -> StoreSettings.files(plain, store.header()).check(file);
+        case SETTINGS -> StoreSettingsFile.files(plain, store.header()).check(file);
         case CONDEMNED -> Condemned.read(plain);
         case RECORD, RECORD_COPY -> RecordFile.check(plain, file);
         case null, default -> throw new IllegalArgumentException(file + " is not a small file");

@@ -2,8 +2,8 @@ package io.intarsia.library.spare;
 
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
@@ -39,7 +39,7 @@ public record ServiceStore(BlobStore blobs, Copies copies) {
     return of(store.location(), store.parts().blobs());
   }
 
-  public static ServiceStore of(StoreLocation location, BlobStore blobs) {
+  public static ServiceStore of(StoreBackend location, BlobStore blobs) {
     if (!location.keepsCopies()) {
       return new ServiceStore(blobs, Copies.NONE);
     }

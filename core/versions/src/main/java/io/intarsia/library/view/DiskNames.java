@@ -78,7 +78,7 @@ public final class DiskNames {
     }
     try {
       byte[] path = attachment.getBytes(StandardCharsets.UTF_8);
-      TreePath file = TreePath.find(reader::readObject, attachments, path, false);
+      TreePath file = PathWalk.findIn(reader::readObject, attachments, path, false);
       return file == null ? "" : ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES);
     } catch (LibraryException
         | DamagedException

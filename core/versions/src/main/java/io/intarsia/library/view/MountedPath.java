@@ -22,7 +22,10 @@ public record MountedPath(
   /** The root of a file system in which nothing is mounted. */
   public static MountedPath top(Named fileSystem) {
     return new MountedPath(
-        TreePath.top(fileSystem.fileSystem()), fileSystem, new MountTable(), null);
+        new TreePath(new byte[] {'/'}, fileSystem.fileSystem().root()),
+        fileSystem,
+        new MountTable(),
+        null);
   }
 
   /** For callers that do not need the partition's name. */

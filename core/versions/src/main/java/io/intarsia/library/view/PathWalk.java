@@ -6,6 +6,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
+import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -24,6 +25,19 @@ import org.jspecify.annotations.Nullable;
 public record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
   private static final int MAX_LINKS = 40;
   private static final int MAX_NAMES = 1 << 16;
+
+  /**
+   * Follows a path from the root of one file system, without its mounts.
+   *
+   * @return null when nothing is there
+   */
+  public static @Nullable TreePath findIn(
+      ObjectSource objects, FileSystemManifest fs, byte[] path, boolean followLast)
+      throws IOException {
+    MountedPath top = MountedPath.top(fs);
+    MountedPath found = new PathWalk(objects, top, top).find(path, followLast);
+    return found == null ? null : found.path();
+  }
 
   /**
    * Resolves a path.

@@ -6,7 +6,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Place;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.FilePages;
 import io.intarsia.store.frame.Fingerprints;
@@ -70,7 +70,7 @@ final class RenewedReader extends ForwardingReader {
 
   @Override
   public boolean isRemote() {
-    StoreLocation location = generation.workspace.location();
+    StoreBackend location = generation.workspace.location();
     return location.host() != null || location.isMirror();
   }
 

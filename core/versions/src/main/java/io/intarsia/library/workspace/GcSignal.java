@@ -1,6 +1,6 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.index.IndexTrace;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,17 +16,17 @@ public final class GcSignal {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final long initial;
 
   /** Must be created before the session begins. */
-  public GcSignal(StoreLocation location) throws IOException {
+  public GcSignal(StoreBackend location) throws IOException {
     this.location = location;
     this.initial = poll();
   }
 
   /** How long gc waits for sessions to react to the signal. */
-  public static Duration timeout(StoreLocation location) {
+  public static Duration timeout(StoreBackend location) {
     return location.host() == null ? TIMEOUT : Duration.ZERO;
   }
 

@@ -5,7 +5,7 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
@@ -28,8 +28,7 @@ public record LostCommit(Path overlay, String name, int firstLayer, Fingerprint 
   private static final String FILE = "last-commit";
 
   /** Does nothing unless the overlay is on this host, and builds on that commit. */
-  static void save(StoreLocation location, LiveEntry live, CatalogCipher cipher)
-      throws IOException {
+  static void save(StoreBackend location, LiveEntry live, CatalogCipher cipher) throws IOException {
     Path overlay = location.directory().resolve("live/" + live.id());
     LiveBase base = live.base();
     if (location.host() != null

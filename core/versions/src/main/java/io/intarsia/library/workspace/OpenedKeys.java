@@ -1,6 +1,6 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of a store, opened at first use and shared by all workspaces. Thread-safe. */
 final class OpenedKeys {
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final KeySource source;
   private @Nullable StoreKeys keys;
 
   /** Takes the keys if they are already open. */
-  OpenedKeys(StoreLocation location, KeySource source, @Nullable StoreKeys keys) {
+  OpenedKeys(StoreBackend location, KeySource source, @Nullable StoreKeys keys) {
     this.location = location;
     this.source = source;
     this.keys = keys;

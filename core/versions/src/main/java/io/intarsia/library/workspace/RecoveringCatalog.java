@@ -12,7 +12,7 @@ import io.intarsia.catalog.Catalogs;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.session.Coordination;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * in memory. {@link Workspace} documents the operations. Not thread-safe.
  */
 final class RecoveringCatalog {
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final OpenedKeys keys;
   private final StoreCatalog storeCatalog;
   private final ImagePermissions permissions;
@@ -48,7 +48,7 @@ final class RecoveringCatalog {
   private boolean mayBeBehind;
 
   RecoveringCatalog(
-      StoreLocation location,
+      StoreBackend location,
       OpenedKeys keys,
       StoreCatalog storeCatalog,
       ImagePermissions permissions,

@@ -3,7 +3,7 @@ package io.intarsia.library.workspace;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.store.RecordLog;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import java.util.Arrays;
  * contains records that no longer exist, and whose numbers will be reused.
  */
 record RestoredStore(
-    StoreLocation location, StoreCatalog storeCatalog, Catalog catalog, RecordLog records) {
+    StoreBackend location, StoreCatalog storeCatalog, Catalog catalog, RecordLog records) {
 
   /** Whether the catalog's last record does not exist in the store. */
   boolean isBehindCatalog() throws IOException {

@@ -10,7 +10,7 @@ import io.intarsia.catalog.Catalogs;
 import io.intarsia.catalog.sqlite.SqliteCatalogs;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.ColumnSeal;
 import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * implementation.
  */
 public final class StoreCatalog {
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final Catalogs catalogs;
   private final IoSupplier<StoreKeys> keys;
 
@@ -33,7 +33,7 @@ public final class StoreCatalog {
 
   private @Nullable CatalogCipher cipher;
 
-  StoreCatalog(StoreLocation location, IoSupplier<StoreKeys> keys) {
+  StoreCatalog(StoreBackend location, IoSupplier<StoreKeys> keys) {
     this.location = location;
     this.catalogs = new SqliteCatalogs(location.directory());
     this.keys = keys;

@@ -4,7 +4,7 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.gc.Gc;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * pack that it may read. Not thread-safe.
  */
 final class StoreSession {
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final OpenedKeys keys;
   private final BooleanSupplier writable;
   private @Nullable Store store;
@@ -27,7 +27,7 @@ final class StoreSession {
   private @Nullable DerivedFacts facts;
   private boolean mayBeLost;
 
-  StoreSession(StoreLocation location, OpenedKeys keys, BooleanSupplier writable) {
+  StoreSession(StoreBackend location, OpenedKeys keys, BooleanSupplier writable) {
     this.location = location;
     this.keys = keys;
     this.writable = writable;

@@ -23,7 +23,7 @@ import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class Workspace implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 4;
 
-  private final StoreLocation location;
+  private final StoreBackend location;
   private final OpenedKeys keys;
   private final ImagePermissions permissions;
   private final StoreCatalog storeCatalog;
@@ -68,16 +68,16 @@ public final class Workspace implements AutoCloseable {
    * @param keySource asked once, if the store is encrypted
    */
   public Workspace(Path directory, KeySource keySource) {
-    this(StoreLocation.of(directory), keySource);
+    this(StoreBackend.of(directory), keySource);
   }
 
   /** Creates a workspace for a store at any location. */
-  public Workspace(StoreLocation location, KeySource keySource) {
+  public Workspace(StoreBackend location, KeySource keySource) {
     this(location, keySource, new ImagePermissions(Principal.ofProcess()));
   }
 
   /** Creates a workspace for a user with the given permissions. */
-  public Workspace(StoreLocation location, KeySource keySource, ImagePermissions permissions) {
+  public Workspace(StoreBackend location, KeySource keySource, ImagePermissions permissions) {
     this(location, new OpenedKeys(location, keySource, null), permissions, new Object());
   }
 
@@ -103,7 +103,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   private Workspace(
-      StoreLocation location, OpenedKeys keys, ImagePermissions permissions, Object opening) {
+      StoreBackend location, OpenedKeys keys, ImagePermissions permissions, Object opening) {
     this.opening = opening;
     this.location = location;
     this.keys = keys;
@@ -139,7 +139,7 @@ public final class Workspace implements AutoCloseable {
     return catalog.records();
   }
 
-  public StoreLocation location() {
+  public StoreBackend location() {
     return location;
   }
 

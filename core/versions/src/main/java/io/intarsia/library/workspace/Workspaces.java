@@ -1,7 +1,7 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.library.rights.ImagePermissions;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class Workspaces implements AutoCloseable {
   }
 
   /** The location of the store. */
-  public StoreLocation location() {
+  public StoreBackend location() {
     return template.location();
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
@@ -35,12 +35,12 @@ class DamageMarksTest {
     Path directory = temporary.resolve("store");
     Store.create(directory, OPTIONS).close();
     StoreKeys keys = StoreKeys.none();
-    assertThat(DamageMarks.read(StoreLocation.of(directory), keys)).isEqualTo(DamageMarks.NONE);
-    MARKS.write(StoreLocation.of(directory), keys);
-    assertThat(DamageMarks.read(StoreLocation.of(directory), keys)).isEqualTo(MARKS);
+    assertThat(DamageMarks.read(StoreBackend.of(directory), keys)).isEqualTo(DamageMarks.NONE);
+    MARKS.write(StoreBackend.of(directory), keys);
+    assertThat(DamageMarks.read(StoreBackend.of(directory), keys)).isEqualTo(MARKS);
     assertThat(MARKS.lost(new VersionId(1, 3))).isEqualTo(12);
     assertThat(MARKS.lost(new VersionId(1, 4))).isZero();
-    DamageMarks.NONE.write(StoreLocation.of(directory), keys);
+    DamageMarks.NONE.write(StoreBackend.of(directory), keys);
     assertThat(directory.resolve(DamageMarks.KEY)).doesNotExist();
   }
 
@@ -49,17 +49,17 @@ class DamageMarksTest {
     Path directory = temporary.resolve("store");
     StoreKeys keys;
     try (Store store =
-        Store.createEncrypted(StoreLocation.of(directory), OPTIONS, Secret.of(new byte[32]))
+        Store.createEncrypted(StoreBackend.of(directory), OPTIONS, Secret.of(new byte[32]))
             .store()) {
       keys = store.parts().keys();
     }
-    MARKS.write(StoreLocation.of(directory), keys);
-    assertThat(DamageMarks.read(StoreLocation.of(directory), keys)).isEqualTo(MARKS);
+    MARKS.write(StoreBackend.of(directory), keys);
+    assertThat(DamageMarks.read(StoreBackend.of(directory), keys)).isEqualTo(MARKS);
     byte[] stored = Files.readAllBytes(directory.resolve(DamageMarks.KEY));
     assertThat(new String(stored, StandardCharsets.ISO_8859_1)).doesNotContain("INTDAMG");
     // Marks written without the key are ignored.
     Files.write(directory.resolve(DamageMarks.KEY), MARKS.encode());
-    assertThat(DamageMarks.read(StoreLocation.of(directory), keys)).isEqualTo(DamageMarks.NONE);
+    assertThat(DamageMarks.read(StoreBackend.of(directory), keys)).isEqualTo(DamageMarks.NONE);
   }
 
   @Test

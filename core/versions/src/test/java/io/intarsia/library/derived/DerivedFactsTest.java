@@ -6,7 +6,7 @@ import io.intarsia.library.fixture.Seeded;
 import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
@@ -129,8 +129,7 @@ class DerivedFactsTest {
     Secret secret = Secret.of(new byte[32]);
     Fingerprint id = Fingerprint.ofChunk(new byte[1], 0, 1);
     byte[] fact = "openssl".getBytes(StandardCharsets.UTF_8);
-    try (Store store =
-        Store.createEncrypted(StoreLocation.of(directory), OPTIONS, secret).store()) {
+    try (Store store = Store.createEncrypted(StoreBackend.of(directory), OPTIONS, secret).store()) {
       DerivedFacts facts = new DerivedFacts(store, true);
       facts.put(id, KIND, fact);
       facts.save();
@@ -141,7 +140,7 @@ class DerivedFactsTest {
             assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                 .doesNotContain("openssl"));
     try (Store store =
-        Store.open(StoreLocation.of(directory), Access.READ, (KeySource) () -> secret)) {
+        Store.open(StoreBackend.of(directory), Access.READ, (KeySource) () -> secret)) {
       assertThat(new DerivedFacts(store, false).find(id, KIND)).isEqualTo(fact);
     }
   }

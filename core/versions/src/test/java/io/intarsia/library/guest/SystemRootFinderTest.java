@@ -124,9 +124,10 @@ class SystemRootFinderTest {
             null,
             null);
     MountedPath top = MountedPath.top(fs);
-    TreePath root = Objects.requireNonNull(TreePath.find(objects, fs, "/@".getBytes(UTF_8), true));
+    TreePath root =
+        Objects.requireNonNull(PathWalk.findIn(objects, fs, "/@".getBytes(UTF_8), true));
     TreePath shown = new TreePath(root.path(), root.entry(), "/".getBytes(UTF_8));
-    TreePath mounted = TreePath.find(objects, fs, "/@home".getBytes(UTF_8), true);
+    TreePath mounted = PathWalk.findIn(objects, fs, "/@home".getBytes(UTF_8), true);
     SystemRoot subvolumes = new SystemRoot(shown, Map.of("/home", Objects.requireNonNull(mounted)));
     MountedPath inside =
         MountedSystem.rootWithSubvolumes(

@@ -50,7 +50,7 @@ class TreePathTest {
 
   private @Nullable String find(String path, boolean followLast) throws IOException {
     byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
-    TreePath found = TreePath.find(objects, fs, bytes, followLast);
+    TreePath found = PathWalk.findIn(objects, fs, bytes, followLast);
     return found == null ? null : new String(found.path(), StandardCharsets.UTF_8);
   }
 
@@ -99,11 +99,13 @@ class TreePathTest {
         new FileSystemManifest(
             type, null, null, 1, "test/1", dir("", users), 0, 0, List.of(), List.of(), null, null);
     for (String path : new String[] {"/users/ntuser.dat", "/USERS/äPFEL"}) {
-      TreePath found = TreePath.find(objects, volume, path.getBytes(StandardCharsets.UTF_8), true);
+      TreePath found =
+          PathWalk.findIn(objects, volume, path.getBytes(StandardCharsets.UTF_8), true);
       assertThat(found != null).as(path).isEqualTo(ignored);
     }
     for (String path : new String[] {"/Users/a", "/Users/A"}) {
-      TreePath found = TreePath.find(objects, volume, path.getBytes(StandardCharsets.UTF_8), true);
+      TreePath found =
+          PathWalk.findIn(objects, volume, path.getBytes(StandardCharsets.UTF_8), true);
       assertThat(found)
           .extracting(resolved -> new String(resolved.path(), StandardCharsets.UTF_8))
           .isEqualTo(path);

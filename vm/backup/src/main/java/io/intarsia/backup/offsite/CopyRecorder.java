@@ -1,7 +1,7 @@
 package io.intarsia.backup.offsite;
 
 import io.intarsia.bytes.security.Passwords;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.CopiedBackups;
 import io.intarsia.library.history.ImageSummary;
@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * warning, because the copies exist.
  */
 public record CopyRecorder(
-    Library here, Library there, String address, Retry retry, Progress progress) {
+    LibraryServices here, LibraryServices there, String address, Retry retry, Progress progress) {
   /** Compares an image in the two stores, and records the result. */
   OffsiteImage read(String name) throws IOException {
     OffsiteImage image = OffsiteImage.read(here, there, retry, name);

@@ -1,7 +1,7 @@
 package io.intarsia.boot.login;
 
 import io.intarsia.boot.login.ControlServer.Reply;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.host.HostPackage;
@@ -51,7 +51,7 @@ public final class RunningVm {
   }
 
   /** Finds the VM that runs on a live image. {@code notes} receives warnings. */
-  public static RunningVm find(Library library, String name, Consumer<String> notes)
+  public static RunningVm find(LibraryServices library, String name, Consumer<String> notes)
       throws IOException {
     Path directory = VmMarker.find(library, name);
     if (directory != null) {
@@ -72,7 +72,7 @@ public final class RunningVm {
    * Makes the guest write its caches to a live image, if a VM runs on it. {@code notes} receives a
    * warning if that fails, as it does for the VM of another user.
    */
-  public static void syncIfRunning(Library library, String name, Consumer<String> notes)
+  public static void syncIfRunning(LibraryServices library, String name, Consumer<String> notes)
       throws IOException {
     try {
       if (!VmMarker.isRunning(library, name)) {

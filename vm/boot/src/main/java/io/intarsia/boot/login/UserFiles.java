@@ -3,7 +3,7 @@ package io.intarsia.boot.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.intarsia.bytes.file.FileTrees;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.VmMarker;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -22,7 +22,7 @@ public record UserFiles(Path directory, Path live) {
   private static final String LINK = "live-image";
 
   /** {@code root} has the directories of all of the user's VMs. */
-  public static UserFiles of(Path root, Library library, String name) throws IOException {
+  public static UserFiles of(Path root, LibraryServices library, String name) throws IOException {
     Path store = library.directory().toRealPath();
     String id = UUID.nameUUIDFromBytes(store.toString().getBytes(UTF_8)).toString();
     return new UserFiles(

@@ -6,7 +6,7 @@ import io.intarsia.fuse.node.ChangingDirectory.NodeFactory;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.FixedDirectory;
 import io.intarsia.fuse.node.FuseNode;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the directory tree of a mounted library. */
 public final class LibraryFolder {
-  private final Library library;
+  private final LibraryServices library;
   private final OpenTrees trees;
   private final NodeContext top;
 
@@ -45,7 +45,8 @@ public final class LibraryFolder {
   private record Rights(String owner, Set<String> subjects) {}
 
   /** The mounting user, {@code uid}, owns whatever has no other owner. */
-  public LibraryFolder(Library library, OpenTrees trees, long uid, long gid) throws IOException {
+  public LibraryFolder(LibraryServices library, OpenTrees trees, long uid, long gid)
+      throws IOException {
     this.library = library;
     this.trees = trees;
     Access mounter = Access.ofMounter(uid, gid);

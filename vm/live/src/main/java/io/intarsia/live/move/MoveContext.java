@@ -1,7 +1,7 @@
 package io.intarsia.live.move;
 
 import io.intarsia.bytes.work.DiskServers;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.LiveImages;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * @param isStopping set before the node disconnects its clients
  */
 record MoveContext(
-    Library library,
+    LibraryServices library,
     LiveImages images,
     StoreHost host,
     NodeCalls calls,

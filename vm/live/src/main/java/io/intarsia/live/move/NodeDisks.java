@@ -4,7 +4,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.linux.Errno;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
@@ -56,7 +56,7 @@ public final class NodeDisks implements AutoCloseable {
    * @param isListening whether other nodes can reach this one, without which it forwards nothing
    */
   public NodeDisks(
-      Library library,
+      LibraryServices library,
       LiveImages images,
       NodeCalls calls,
       LocalClients clients,

@@ -26,7 +26,7 @@ import io.intarsia.mirror.MirrorRestore;
 import io.intarsia.mirror.MirrorResult;
 import io.intarsia.mirror.Rclone;
 import io.intarsia.mirror.Remote;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.DamagedException;
@@ -152,7 +152,7 @@ public final class MirrorCommand extends LibraryCommand {
     return secret != null || program.stores().keys().isConfigured();
   }
 
-  private void checkKey(StoreLocation mirror) throws IOException {
+  private void checkKey(StoreBackend mirror) throws IOException {
     if (program.stores().keyFile() != null && !StoreKeys.exist(mirror)) {
       throw new KeyException(remote() + " is not encrypted; omit --key-file");
     }

@@ -1,7 +1,7 @@
 package io.intarsia.cli.command.offsite;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Notices that a pushed version was made without the destination's previous version. */
-record MissedUpdate(Library source, Library destination) {
+record MissedUpdate(LibraryServices source, LibraryServices destination) {
   /** Never fails, because the version has already arrived. */
   Optional<String> warning(ImageReference pushed, Received received) {
     if (!received.added()) {

@@ -10,6 +10,7 @@ import io.intarsia.cli.Run;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.ByteArrayInputStream;
@@ -201,8 +202,9 @@ class CacheTest {
     try (Library all = Libraries.open(store);
         Library anna = Libraries.forUser(all, new Principal("anna.test", Set.of(), false))) {
       OutputStream nowhere = OutputStream.nullOutputStream();
-      anna.contents().send(id, firstChunk(randomPart(1)), nowhere);
-      assertThatThrownBy(() -> anna.contents().send(id, firstChunk(randomPart(2)), nowhere))
+      LibraryServices.of(anna).contents().send(id, firstChunk(randomPart(1)), nowhere);
+      assertThatThrownBy(() ->
+              LibraryServices.of(anna).contents().send(id, firstChunk(randomPart(2)), nowhere))
           .hasMessageContaining("outside the versions being transferred");
     }
   }

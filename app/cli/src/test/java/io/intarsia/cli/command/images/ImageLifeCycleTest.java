@@ -15,6 +15,7 @@ import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -204,7 +205,7 @@ class ImageLifeCycleTest {
     Run.good(home, "--store", host, "checkin", home + "/5.raw", "db");
     try (Library library = Libraries.open(Path.of(host))) {
       String uuid = new UUID(1, 1).toString();
-      library
+      LibraryServices.of(library)
           .backups()
           .report(new BackupAttempt("db", uuid, "kvm1", "db", 2, null, List.of(), null, 0, 0));
     }

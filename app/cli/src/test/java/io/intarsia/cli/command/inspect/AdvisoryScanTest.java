@@ -9,6 +9,7 @@ import io.intarsia.cli.Transcript;
 import io.intarsia.command.AdvisoryMirror;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.library.scan.ScanOutcome;
@@ -97,7 +98,7 @@ class AdvisoryScanTest {
 
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       ScanFindings web =
-          Libraries.findings(library).list().stream()
+          LocalServices.of(library).findings().list().stream()
               .filter(found -> found.image().equals("web") && found.scanner().isEmpty())
               .findAny()
               .orElseThrow();
@@ -236,7 +237,7 @@ class AdvisoryScanTest {
       List<String> released = List.of("DEBIAN-CVE-2023-45853 in zlib1g");
       library.reportScan(
           "", List.of(ScanOutcome.of(new ImageReference("debian", 1), true, released)));
-      var stored = Libraries.findings(library);
+      var stored = LocalServices.of(library).findings();
       stored.accept("debian", stored.list().getFirst().key(), true);
       Run.good(home, "scan", "debian", advisories());
       assertThat(stored.list())

@@ -9,7 +9,7 @@ import io.intarsia.cli.SimulatedMount;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -272,7 +272,7 @@ class DirectoryRecoveryTest {
 
   @Test
   void verifyNamesTheFilesThatDamageAffects() throws IOException {
-    StoreLocation location = StoreLocation.of(store);
+    StoreBackend location = StoreBackend.of(store);
     for (String pack : location.blobs().list("packs/")) {
       if (location.blobs().size(pack) > 1 << 20) {
         try (FileChannel file = FileChannel.open(store.resolve(pack), StandardOpenOption.WRITE)) {

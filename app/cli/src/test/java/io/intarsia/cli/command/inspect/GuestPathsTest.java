@@ -10,6 +10,7 @@ import io.intarsia.cli.Run;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
@@ -443,7 +444,8 @@ class GuestPathsTest {
     assertThat(visitor.get("/api/images/web/1/disks/vdb").statusCode()).isEqualTo(404);
     try (LiveImages live = new LiveImages(library);
         ByteSource disk =
-            new LibraryExports(library, live, List.of(), true, false).open("web/vdc")) {
+            new LibraryExports(LibraryServices.of(library), live, List.of(), true, false)
+                .open("web/vdc")) {
       assertThat(disk.size()).isEqualTo(10 << 20);
     }
   }

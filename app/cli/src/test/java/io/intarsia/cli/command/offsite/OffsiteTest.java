@@ -6,6 +6,7 @@ import io.intarsia.cli.Run;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
@@ -47,7 +48,7 @@ class OffsiteTest {
     int version = Run.json(home, "checkin", disk, vm).get("version").asInt();
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       String uuid = UUID.nameUUIDFromBytes(vm.getBytes(StandardCharsets.UTF_8)).toString();
-      library
+      LibraryServices.of(library)
           .backups()
           .report(new BackupAttempt(vm, uuid, "kvm1", vm, version, null, List.of(), null, 0, 0));
     }
@@ -59,13 +60,14 @@ class OffsiteTest {
 
   private BackupCheck verification() throws IOException {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
-      return Objects.requireNonNull(library.backups().list().getFirst().offsiteVerified());
+      return Objects.requireNonNull(
+          LibraryServices.of(library).backups().list().getFirst().offsiteVerified());
     }
   }
 
   private List<String> recordedCopies() throws IOException {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
-      return library.backups().copies().getFirst().versions();
+      return LibraryServices.of(library).backups().copies().getFirst().versions();
     }
   }
 

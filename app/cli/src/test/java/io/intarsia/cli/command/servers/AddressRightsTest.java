@@ -6,6 +6,7 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
@@ -124,19 +125,19 @@ class AddressRightsTest {
           List.of(
               new AccessGrant("reader.test", AccessRight.READ),
               new AccessGrant("writer.test", AccessRight.WRITE)));
-      owner
+      LibraryServices.of(owner)
           .backups()
           .report(
               new BackupAttempt(
                   "vm", new UUID(0, 1) + "", "h", "secret", 1, null, List.of(), null, 0, 0));
       Instant now = Instant.now();
       NightlyRun.State state = NightlyRun.State.SUCCEEDED;
-      owner
+      LibraryServices.of(owner)
           .backups()
           .recordRun(new NightlyRun("0a", "h", "", now, now, state, null, List.of(), List.of()));
       values.put("run", "0a");
       BootOutput output = new BootOutput("", new byte[1]);
-      owner
+      LibraryServices.of(owner)
           .backups()
           .record(
               "secret",
@@ -429,7 +430,7 @@ class AddressRightsTest {
   private List<String> state() throws Exception {
     List<String> state = new ArrayList<>();
     library.log(null, null).forEach(entry -> state.add(entry.toString()));
-    ServiceFiles files = Libraries.serviceFiles(library);
+    ServiceFiles files = LocalServices.of(library).serviceFiles();
     for (String folder : List.of("jobs/", "uploads/", "glance/")) {
       state.addAll(files.list(folder));
     }

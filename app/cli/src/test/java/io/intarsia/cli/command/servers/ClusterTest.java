@@ -11,6 +11,7 @@ import io.intarsia.cluster.TestCluster;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.crypt.KeySource;
@@ -158,7 +159,10 @@ class ClusterTest {
       sql.execute(
           "insert into intarsia_node (id, address, state, version, cache_bytes, until) values ("
               + Long.parseUnsignedLong(
-                  Objects.requireNonNull(library.liveRecords().find("vm").home()).id(), 16)
+                  Objects.requireNonNull(
+                          LibraryServices.of(library).liveRecords().find("vm").home())
+                      .id(),
+                  16)
               + ", '<q>:1', 'active', '', 2048, now() - interval '2 hours')");
       assertThat(visitor.text("/nodes"))
           .containsPattern("&lt;q&gt;:1 \\S+ gone node 2 h \\d+ min ago 2.0 KiB vm");

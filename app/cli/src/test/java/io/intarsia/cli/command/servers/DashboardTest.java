@@ -8,6 +8,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.overview.UsageSample;
@@ -59,7 +60,7 @@ class DashboardTest {
   }
 
   private List<UsageSample> history() throws IOException {
-    return Objects.requireNonNull(Libraries.overview(library).use()).history();
+    return Objects.requireNonNull(LocalServices.of(library).overview().use()).history();
   }
 
   private static String dashboard(PageVisitor visitor) throws Exception {
@@ -73,7 +74,9 @@ class DashboardTest {
         IntStream.range(0, 400)
             .mapToObj(day -> new UsageSample(LocalDate.ofEpochDay(day), 1, 1))
             .toList();
-    Libraries.serviceFiles(library).change(UsageHistory.FILE, _ -> UsageHistory.FORMAT.encode(old));
+    LocalServices.of(library)
+        .serviceFiles()
+        .change(UsageHistory.FILE, _ -> UsageHistory.FORMAT.encode(old));
     checkIn(ANNA, "web");
     assertThat(history().subList(0, 399)).isEqualTo(old.subList(1, 400));
     assertThat(history()).hasSize(400);

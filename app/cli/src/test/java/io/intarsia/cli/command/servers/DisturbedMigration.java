@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.Polling;
 import io.intarsia.cluster.TestCluster;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -104,7 +105,10 @@ final class DisturbedMigration {
 
   /** Asks the third host, since a query of the other two may block until the fault is healed. */
   private boolean hasMoved() throws IOException {
-    return history.third(source, target).running().library.liveRecords().list().stream()
+    return LibraryServices.of(history.third(source, target).running().library)
+        .liveRecords()
+        .list()
+        .stream()
         .filter(live -> TwoNodes.DISKS.contains(live.name()))
         .allMatch(live -> live.home() != null && live.home().id().equals(target.id()));
   }

@@ -172,7 +172,7 @@ class ImagePagesTest {
     assertThat(status(anonymous, "/files/web/1/web-1.qcow2")).isEqualTo(404);
     String again = page("/images/web/1/publish");
     assertThat(again + log).doesNotContain(secret);
-    var files = Libraries.serviceFiles(library);
+    var files = LocalServices.of(library).serviceFiles();
     assertThat(files.list("jobs/"))
         .isNotEmpty()
         .allSatisfy(name -> assertThat(files.read(name)).doesNotContain(secret));

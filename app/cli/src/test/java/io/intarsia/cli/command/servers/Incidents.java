@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.cli.Polling;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -212,7 +213,8 @@ final class Incidents {
     guest.moveTo(start(host));
     guest.work();
     awaitDisks();
-    Polling.eventually(() -> !host.running().library.liveRecords().groups().isEmpty());
+    Polling.eventually(
+        () -> !LibraryServices.of(host.running().library).liveRecords().groups().isEmpty());
     guest.setCommitted(shutDown);
   }
 

@@ -46,7 +46,7 @@ class JobPagesTest {
   }
 
   private CommandRuns runs() throws IOException {
-    return CommandRuns.read(Libraries.serviceFiles(library));
+    return CommandRuns.read(LocalServices.of(library).serviceFiles());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -83,7 +84,7 @@ class LivePagesTest {
     String form = anna.form("/live/vm/discard");
     assertThat(List.of(anna.post("/live/vm/discard", form), anna.post("/live/vm/discard", form)))
         .containsOnly("/live");
-    assertThat(annasLibrary.liveRecords().list()).isEmpty();
+    assertThat(LibraryServices.of(annasLibrary).liveRecords().list()).isEmpty();
   }
 
   @Test
@@ -96,7 +97,7 @@ class LivePagesTest {
     for (String action : List.of("discard", "commit", "takeover")) {
       assertThat(anna.post("/live/vm/" + action, form)).contains("another live image has taken");
     }
-    assertThat(annasLibrary.liveRecords().list()).hasSize(1);
+    assertThat(LibraryServices.of(annasLibrary).liveRecords().list()).hasSize(1);
   }
 
   @Test

@@ -291,7 +291,7 @@ class OperationRightsTest {
           administrator.setDefault("secret", 1);
           return outdated;
         });
-    addRule(STRANGER, "Library.transfer()", user -> {});
+    addRule(STRANGER, "LibraryServices.transfer()", user -> {});
     addRule(READER, "Library.versions(String)", user -> user.library.versions("secret"));
     addRule(READER, "Library.image(String)", user -> user.library.image("secret"));
     addRule(READER, "Library.removed(String)", user -> user.library.removed("secret"));
@@ -394,7 +394,7 @@ class OperationRightsTest {
         user -> user.library.extract(path("secret:/word"), newDirectory(), NO_PROGRESS));
     addRule(
         READER,
-        "Library.sendTree(PathReference,OutputStream,Progress)",
+        "LibraryServices.sendTree(PathReference,OutputStream,Progress)",
         user ->
             user.library.sendTree(
                 path("secret:/word"), OutputStream.nullOutputStream(), NO_PROGRESS));
@@ -507,7 +507,7 @@ class OperationRightsTest {
             null,
             0,
             0);
-    addRule(STRANGER, "Library.backups()", user -> {});
+    addRule(STRANGER, "LibraryServices.backups()", user -> {});
     addRule(STRANGER, "BackupRecords.storeId()", user -> user.library.backups().storeId());
     addRule(STRANGER, "BackupRecords.locationId()", user -> user.library.backups().locationId());
     addRule(STRANGER, "BackupRecords.isEncrypted()", user -> user.library.backups().isEncrypted());
@@ -566,7 +566,7 @@ class OperationRightsTest {
 
   private void addCacheRules() {
     OutputStream nowhere = OutputStream.nullOutputStream();
-    addRule(STRANGER, "Library.contents()", user -> {});
+    addRule(STRANGER, "LibraryServices.contents()", user -> {});
     addListingRule(
         "Library.fillCache(CacheRequest,Progress)",
         user -> user.library.fillCache(new CacheRequest(newDirectory(), 1 << 20), NO_PROGRESS));
@@ -857,7 +857,10 @@ class OperationRightsTest {
   /** A live image is private to its owner. */
   private void addLiveImageRules() {
     addRule(
-        OWNER, Denial.FILTERED, "Library.liveRecords()", user -> user.library.liveRecords().list());
+        OWNER,
+        Denial.FILTERED,
+        "LibraryServices.liveRecords()",
+        user -> user.library.liveRecords().list());
     addRule(OWNER, Denial.FILTERED, "LiveImages.list()", user -> user.live.list());
     addRule(OWNER, Denial.FILTERED, "LiveImages.listHere()", user -> user.images().listHere());
     addRule(OWNER, Denial.NOT_FOUND, "LiveImages.find(String)", user -> user.live.find("machine"));

@@ -534,7 +534,7 @@ class PublishTest {
     assertThat(String.join("\n", log))
         .contains("/files/link-.../1/SHA256SUMS 200")
         .doesNotContain(kept.substring(5), revoked.substring(5));
-    String stored = String.valueOf(Libraries.serviceFiles(library).read("publications"));
+    String stored = String.valueOf(LocalServices.of(library).serviceFiles().read("publications"));
     assertThat(new String(Base64.getMimeDecoder().decode(stored), ISO_8859_1))
         .contains(sha256(kept.getBytes(UTF_8)))
         .doesNotContain(kept.substring(5));

@@ -6,7 +6,7 @@ import io.intarsia.cluster.GatedDriver;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.rights.Principal;
@@ -100,7 +100,7 @@ final class SimulatedNode implements AutoCloseable {
   /** One life of the node's process. */
   final class Running {
     final Node node;
-    final Library library;
+    final LibraryServices library;
     final LiveImages images;
     final NodeDisks disks;
     final String id;
@@ -117,7 +117,9 @@ final class SimulatedNode implements AutoCloseable {
       driver.gate = statement -> gate.test(statement) && !isDead;
       node = new Node(settings, SimulatedNode.this::log);
       node.join(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      library = Libraries.open(node.location(), KeySource.NONE, Principal.ofProcess());
+      library =
+          LibraryServices.of(
+              Libraries.open(node.location(), KeySource.NONE, Principal.ofProcess()));
       id = host().id();
       watch = LiveWatch.start(LocalServices.of(library), SimulatedNode.this::log);
       clients =

@@ -13,6 +13,7 @@ import io.intarsia.cluster.TestCluster;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -243,7 +244,7 @@ class UncommittedWritesTest {
           CheckInRequest.builder(vm).build(),
           Progress.none());
       String uuid = new UUID(0, vm.hashCode()).toString();
-      library
+      LibraryServices.of(library)
           .backups()
           .report(new BackupAttempt(vm, uuid, "owner", vm, 1, null, List.of(), null, 0, 0));
     }

@@ -12,8 +12,8 @@ import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.store.FileRole;
 import io.intarsia.store.FileTrait;
 import io.intarsia.store.ServicePaths;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreFile;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.inventory.Inventory;
@@ -428,7 +428,7 @@ class StoreFilesTest {
 
   private static ServiceStore openAsEarlierRelease() throws IOException {
     Files.delete(complete.store.resolve(LocalCoordination.INVENTORY_MARKER));
-    BlobStore raw = StoreLocation.of(complete.store).blobs();
+    BlobStore raw = StoreBackend.of(complete.store).blobs();
     return new ServiceStore(
         StoreKeys.open(raw, CompleteStore::key).blobs(raw), ServiceStore.Copies.NONE);
   }

@@ -10,7 +10,7 @@ import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
@@ -19,7 +19,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,13 +42,13 @@ class BackupPagesTest {
   private static final Principal ROOT = new Principal("root.test");
 
   @TempDir Path home;
-  private Library library;
+  private LibraryServices library;
 
   @BeforeEach
   void backUp() throws IOException {
     Path disk = Files.write(home.resolve("disk.raw"), new byte[4096]);
     Run.good(home, "checkin", disk.toString(), "web", "--message", "backup of the VM web");
-    library = Libraries.open(home.resolve(".intarsia"));
+    library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")));
     library.changeAccess("web", List.of(new AccessGrant("anna.test", AccessRight.READ)));
     library
         .backups()
@@ -92,7 +92,7 @@ class BackupPagesTest {
   @Test
   @Tag("slow")
   void showsARenamedVmsEarlierBackupsAndItsMirror() throws Exception {
-    SimulatedHost host = new SimulatedHost("kvm1", StoreLocation::of);
+    SimulatedHost host = new SimulatedHost("kvm1", StoreBackend::of);
     String uuid = SimulatedHost.vm("old").uuid();
     var environment =
         Map.of("INTARSIA_STORE", library.directory().toString(), "HOME", home.toString());

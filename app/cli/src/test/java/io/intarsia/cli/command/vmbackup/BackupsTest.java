@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
@@ -23,7 +23,7 @@ class BackupsTest {
   @TempDir Path home;
 
   private void report(@Nullable Integer version, @Nullable String error) throws IOException {
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
       String uuid = new UUID(0, 1).toString();
       library
           .backups()
@@ -41,7 +41,7 @@ class BackupsTest {
   }
 
   private void recordBootTest(String image, int version, Outcome outcome) throws IOException {
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
       library
           .backups()
           .record(
@@ -71,7 +71,7 @@ class BackupsTest {
   void showsNoAgeForACheckThatIsDatedInTheFuture() throws IOException {
     backUp(1);
     Instant future = Instant.now().plus(Duration.ofDays(400));
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
       library
           .backups()
           .record(
@@ -85,7 +85,7 @@ class BackupsTest {
   void rotatesBootTestsAmongVms() throws IOException {
     backUp(1);
     Run.good(home, "checkin", home.resolve("disk").toString(), "db");
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
       library
           .backups()
           .report(

@@ -7,7 +7,7 @@ import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.NightlyRun;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class InheritedRetentionTest {
   @BeforeEach
   void backUp() throws IOException {
     Libraries.create(home.resolve("store"), 1 << 16).close();
-    host = new ManagedHost(home, "kvm1", StoreLocation::of, WIDE);
+    host = new ManagedHost(home, "kvm1", StoreBackend::of, WIDE);
     host.libvirt.guests.put(DB, RUNNING);
     host.runJob();
   }
@@ -84,7 +84,7 @@ class InheritedRetentionTest {
     host.libvirt.guests.clear();
     String job = host.runJob().run().qualifiedJob();
     // The same settings file, as on hosts with the package.
-    SimulatedHost second = new SimulatedHost("kvm2", StoreLocation::of);
+    SimulatedHost second = new SimulatedHost("kvm2", StoreBackend::of);
     second.guests.putAll(Map.of(DB, RUNNING, WEB, RUNNING));
     host.reinstall(NARROW);
     second.job(host.settings()).run();
@@ -100,7 +100,7 @@ class InheritedRetentionTest {
     host.reinstall(NARROW);
     host.run("backups", "--forget", "kvm1:" + host.settings().job());
     if (!name.equals("kvm1")) {
-      host = new ManagedHost(home, name, StoreLocation::of, NARROW);
+      host = new ManagedHost(home, name, StoreBackend::of, NARROW);
     }
     host.libvirt.guests.clear();
     host.runJob();

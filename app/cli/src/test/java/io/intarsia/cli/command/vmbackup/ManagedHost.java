@@ -11,7 +11,7 @@ import io.intarsia.nightly.settings.SettingsDraft;
 import io.intarsia.nightly.setup.JobStatus;
 import io.intarsia.nightly.setup.Setup;
 import io.intarsia.nightly.setup.SetupRequest;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +35,7 @@ final class ManagedHost {
   private final Path file;
   private final Map<String, String> environment;
 
-  ManagedHost(Path directory, String name, Function<Path, StoreLocation> stores, String toml)
+  ManagedHost(Path directory, String name, Function<Path, StoreBackend> stores, String toml)
       throws IOException {
     this.home = Files.createDirectory(directory.resolve(name));
     this.store = "store = '%s'\nverify = false\n".formatted(directory.resolve("store"));

@@ -9,7 +9,7 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.nightly.NightlyJob.Result;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class NightlyBackupsTest {
   private static final Vm WEB = SimulatedHost.vm("web");
 
   @TempDir Path home;
-  private final SimulatedHost host = new SimulatedHost("kvm1", StoreLocation::of);
+  private final SimulatedHost host = new SimulatedHost("kvm1", StoreBackend::of);
   private final Random random = new Random(1);
 
   @BeforeEach
@@ -112,7 +112,7 @@ class NightlyBackupsTest {
 
   @Test
   void skipsAStaleCopyIfItsBackupsAreUnreadableAndTheOtherHostHasFailed() throws IOException {
-    SimulatedHost other = new SimulatedHost("kvm2", StoreLocation::of);
+    SimulatedHost other = new SimulatedHost("kvm2", StoreBackend::of);
     other.guests.putAll(host.guests);
     host.guests.put(WEB, new Guest(new byte[1 << 18], false));
     assertThat(runJob(other, "").status()).isZero();

@@ -22,7 +22,7 @@ import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.NightlyJob.Result;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,7 +49,7 @@ class NightlyJobTest {
   private static final String DB = SimulatedHost.vm("db").uuid();
 
   @TempDir Path home;
-  private final SimulatedHost host = new SimulatedHost("kvm1", StoreLocation::of);
+  private final SimulatedHost host = new SimulatedHost("kvm1", StoreBackend::of);
 
   @BeforeEach
   void createStoreAndVms() {

@@ -9,6 +9,7 @@ import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.VersionSummary;
@@ -137,7 +138,7 @@ class NightlyOutcomeTest {
   private void runWithTimer(Instant next) throws IOException {
     NightlyRun run = runJob("").run();
     try (Library library = host.with(settings("nightly.toml", "")).openStore()) {
-      library
+      LibraryServices.of(library)
           .backups()
           .recordRun(
               new NightlyRun(

@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.nightly.Checklist;
 import io.intarsia.nightly.Preflight;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,7 +34,7 @@ class NightlyPreflightTest {
       new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
 
   @TempDir Path home;
-  private final SimulatedHost host = new SimulatedHost("kvm1", StoreLocation::of);
+  private final SimulatedHost host = new SimulatedHost("kvm1", StoreBackend::of);
 
   @BeforeEach
   void createStoreAndVm() {

@@ -6,7 +6,7 @@ import io.intarsia.cli.Run;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class NightlyRecoveryTest {
         """
             .formatted(lost, mirror));
     key = json(set(lost, Map.of("encrypt", true))).get("recoveryKey").asString();
-    SimulatedHost host = new SimulatedHost("lost", StoreLocation::of);
+    SimulatedHost host = new SimulatedHost("lost", StoreBackend::of);
     host.guests.put(SimulatedHost.vm("db"), new Guest(new byte[4096], true));
     Map<String, String> environment =
         Map.of("HOME", lost.toString(), "INTARSIA_KEY_COMMAND", "cat " + lost + "/backup.key");

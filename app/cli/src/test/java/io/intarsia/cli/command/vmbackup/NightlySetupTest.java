@@ -6,7 +6,7 @@ import io.intarsia.cli.Run;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ class NightlySetupTest {
   void listsRestorePointsAndDoesNotReplaceAMissingStore() throws IOException {
     Map<String, Object> form = Map.of("store", store().toString(), "keep-last", 2);
     json(set(form));
-    SimulatedHost other = new SimulatedHost("kvm2", StoreLocation::of);
+    SimulatedHost other = new SimulatedHost("kvm2", StoreBackend::of);
     other.guests.put(SimulatedHost.vm("db"), new Guest(new byte[4096], true));
     for (int night = 0; night < 2; night++) {
       assertThat(other.job(new NightlySettings(config(), null, environment)).run().status())

@@ -9,6 +9,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
@@ -296,10 +297,10 @@ public class RestoreCommandTest {
   void distinguishesVmsOfTheSameNameOnTwoHosts() throws IOException {
     addBackup(home, "second", "web", uuid(2), 0);
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
-      library
+      LibraryServices.of(library)
           .backups()
           .report(new BackupAttempt("web", uuid(1), "kvm1", "web", 1, null, List.of(), null, 0, 0));
-      library
+      LibraryServices.of(library)
           .backups()
           .report(
               new BackupAttempt("web", uuid(2), "kvm2", "second", 1, null, List.of(), null, 0, 0));

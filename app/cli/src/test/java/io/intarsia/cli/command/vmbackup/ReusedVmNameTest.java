@@ -6,7 +6,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.backup.NightlyRun;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ class ReusedVmNameTest {
   @BeforeEach
   void backUpTheDatabase() throws IOException {
     Libraries.create(home.resolve("store"), 1 << 16).close();
-    host = new ManagedHost(home, "kvm1", StoreLocation::of, TOML);
+    host = new ManagedHost(home, "kvm1", StoreBackend::of, TOML);
     name(FIRST, "db");
     assertKeeps("30 last", "skipped");
   }
@@ -102,7 +102,7 @@ class ReusedVmNameTest {
   void aNewHostFindsTheOldNameInTheStore() throws IOException {
     name(FIRST, "pg");
     assertKeeps("30 last", "skipped");
-    host = new ManagedHost(home, "kvm2", StoreLocation::of, TOML);
+    host = new ManagedHost(home, "kvm2", StoreBackend::of, TOML);
     name(FIRST, "pg");
     assertThat(host.status(true).at("/notices/0/actions/0/action").asString())
         .isEqualTo("rename-settings");

@@ -41,7 +41,7 @@ import io.intarsia.nightly.worker.WorkerReplies;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
 import io.intarsia.remote.protocol.Wire;
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,12 +89,12 @@ public final class SimulatedHost implements VmHost {
 
   final StoreLocator openMirrors = new StoreLocator();
   private final String name;
-  private final Function<Path, StoreLocation> stores;
+  private final Function<Path, StoreBackend> stores;
 
   /**
    * @param stores locates the stores; a wrapper can give them another clock
    */
-  public SimulatedHost(String name, Function<Path, StoreLocation> stores) {
+  public SimulatedHost(String name, Function<Path, StoreBackend> stores) {
     this.name = name;
     this.stores = stores;
   }
@@ -159,7 +159,7 @@ public final class SimulatedHost implements VmHost {
       }
 
       @Override
-      public StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+      public StoreBackend openMirror(MirrorAddress mirror) throws IOException {
         Streams streams = Streams.silent(OutputStream.nullOutputStream(), settings.environment());
         Intarsia program = new Intarsia(streams, openMirrors);
         String[] words = {"nightly"};
@@ -272,12 +272,12 @@ public final class SimulatedHost implements VmHost {
     private final StoreLocator mirrors = new StoreLocator();
 
     @Override
-    public StoreLocation find(Path named, Intarsia program) {
+    public StoreBackend find(Path named, Intarsia program) {
       return stores.apply(named);
     }
 
     @Override
-    public StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
+    public StoreBackend find(MirrorAddress mirror, Intarsia program) throws IOException {
       return mirrors.find(mirror, program);
     }
 

@@ -1,6 +1,6 @@
 package io.intarsia.cli.command.vmbackup;
 
-import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Real stores as one host sees them: on that host's clock, and only until its job dies. */
-final class UnreliableStores implements Function<Path, StoreLocation> {
+final class UnreliableStores implements Function<Path, StoreBackend> {
   private final AtomicLong accessesLeft = new AtomicLong(Long.MAX_VALUE);
   private volatile Instant now = Instant.EPOCH;
 
@@ -35,8 +35,8 @@ final class UnreliableStores implements Function<Path, StoreLocation> {
   }
 
   @Override
-  public StoreLocation apply(Path directory) {
-    return wrap(StoreLocation.class, StoreLocation.of(directory));
+  public StoreBackend apply(Path directory) {
+    return wrap(StoreBackend.class, StoreBackend.of(directory));
   }
 
   private <T> T wrap(Class<T> type, T real) {

@@ -6,6 +6,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.ImageSummary;
@@ -329,7 +330,8 @@ class VmLifeCycleTest {
           }
         }
         if (each.owner == null
-            && library.backups().list().stream().anyMatch(it -> each.vm.is(it.uuid()))) {
+            && LibraryServices.of(library).backups().list().stream()
+                .anyMatch(it -> each.vm.is(it.uuid()))) {
           each.owner = host;
           each.relisted = now;
         }
