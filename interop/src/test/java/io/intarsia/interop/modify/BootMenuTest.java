@@ -35,7 +35,7 @@ class BootMenuTest {
       libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
       cp -L --parents $programs $libraries system
       cp --parents /usr/share/grub/grub-mkconfig_lib /etc/grub.d/00_header /etc/grub.d/10_linux system
-      printf '#!/bin/sh\\nexec grub-mkconfig -o /boot/grub/grub.cfg\\n' > system/usr/sbin/update-grub
+      printf '#!/bin/sh\\ncat /proc/$$/environ >/environment\\nexec grub-mkconfig -o /boot/grub/grub.cfg\\n' > system/usr/sbin/update-grub
       chmod 755 system/usr/sbin/update-grub
       echo NAME=test > system/etc/os-release
       echo GRUB_TERMINAL=console > system/etc/default/grub
@@ -95,6 +95,9 @@ class BootMenuTest {
     assertThat(new String(cli.good("cat", "left:/boot/grub/grub.cfg"), UTF_8))
         .contains("/boot/vmlinuz-3")
         .doesNotContain("/boot/vmlinuz-1");
+    assertThat(new String(cli.good("cat", "left:/environment"), UTF_8).split("\0"))
+        .as("update-grub gets none of the caller's variables")
+        .allMatch(each -> each.matches("(PATH|HOME|PWD|OLDPWD|SHLVL|_|SYSTEMD_\\w+)=.*"));
   }
 
   @Test

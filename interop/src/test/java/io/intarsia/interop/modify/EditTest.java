@@ -445,6 +445,7 @@ class EditTest {
     assertThat(Cli.end(running).status()).isZero();
     cli.good("commit", "rw");
     cli.good("discard", "rw");
+    assertThat(cli.json("show", "rw").path("trusted").asBoolean()).isTrue();
     assertThat(cli.good("cat", "rw:/etc/written")).isEqualTo("by hand".getBytes(UTF_8));
   }
 
@@ -461,6 +462,7 @@ class EditTest {
     cli.refused("no stored file was found", "put", "put-live:/etc/x", "0".repeat(64));
     cli.good("commit", "put-live");
     cli.good("discard", "put-live");
+    assertThat(cli.json("show", "put").path("trusted").asBoolean()).isTrue();
     assertThat(cli.good("cat", "put:/etc/os-release")).isEqualTo(list);
   }
 

@@ -134,6 +134,7 @@ public final class DiskGrowth {
   public DiskDetails run(
       LibraryServices library, LiveImages images, String live, Consumer<String> notes)
       throws IOException {
+    MountedImage.requireTrusted("the image", images.distrust(live));
     long[] lengthBytes = {diskBytes};
     if (!disk.scheme().equals("none")) {
       withFile(

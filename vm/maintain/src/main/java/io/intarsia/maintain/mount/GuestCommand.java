@@ -26,6 +26,7 @@ final class GuestCommand {
   private static final String PATHS =
       "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final int MAX_HOST_NAME = 64;
+  private static final Duration IMPLICIT_TIMEOUT = Duration.ofHours(1);
 
   private final List<String> arguments = new ArrayList<>();
   private final boolean inside;
@@ -108,13 +109,27 @@ final class GuestCommand {
    * @throws LibraryException if it was killed after the timeout
    */
   int run(Path output, ProcessBuilder.Redirect errors, Duration timeout) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder().inheritIO().redirectOutput(output.toFile());
+    return run(builder.redirectError(errors), "PATH|(?i)[a-z]+_proxy", timeout);
+  }
+
+  /** Runs a command that the user has not asked for, without input and standard output. */
+  int runImplicit(ProcessBuilder.Redirect errors) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder()
+            .redirectInput(Path.of("/dev/null").toFile())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(errors);
+    return run(builder, inside ? "PATH" : "PATH|LC_ALL", IMPLICIT_TIMEOUT);
+  }
+
+  private int run(ProcessBuilder builder, String variables, Duration timeout) throws IOException {
     String seconds = Long.toString(timeout.toSeconds());
     arguments.addAll(
         0, List.of("setpriv", "--pdeathsig", "KILL", "timeout", "--foreground", "-sKILL", seconds));
-    ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
-    builder.environment().keySet().removeIf(name -> !name.matches("PATH|(?i)[a-z]+_proxy"));
+    builder.environment().keySet().removeIf(name -> !name.matches(variables));
     long startNanos = System.nanoTime();
-    int status = run(builder.redirectOutput(output.toFile()).redirectError(errors));
+    int status = run(builder.command(arguments));
     if (status != 0 && System.nanoTime() - startNanos >= timeout.toNanos()) {
       throw new LibraryException(
           "a program in the image did not finish within "
@@ -126,8 +141,7 @@ final class GuestCommand {
 
   /** Runs the command, discarding its output. */
   boolean succeeds() throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
-    return run(builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)) == 0;
+    return runImplicit(ProcessBuilder.Redirect.DISCARD) == 0;
   }
 
   private int run(ProcessBuilder builder) throws IOException {

@@ -124,6 +124,8 @@ public final class MountedImage implements AutoCloseable {
               + " commit' on it first");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
+    requireTrusted(version, library.distrust(version));
+    requireTrusted("the live image '" + live + "'", images.distrust(live));
     VersionDetails details = library.show(version);
     DiskDetails disk = layout == null ? details.disks().get(base.versionDisk()) : layout;
     List<Part> all = Part.of(disk, base.versionDisk());
@@ -196,6 +198,20 @@ public final class MountedImage implements AutoCloseable {
     int status = GuestCommand.onHost(root(), command).run(redirectsOutput);
     machine.restoreDbus();
     return status;
+  }
+
+  /** Runs a command inside that the user has not asked for, and returns the exit status. */
+  public int runImplicit(List<String> command) throws IOException {
+    return runInside(command, null, guest -> guest.runImplicit(ProcessBuilder.Redirect.INHERIT));
+  }
+
+  /** Only root uses the kernel's drivers and runs an image's programs, so only root is refused. */
+  public static void requireTrusted(Object disk, @Nullable String distrust) throws IOException {
+    if (distrust != null && HostUser.isRoot()) {
+      throw new LibraryException(
+          "cannot mount %s on this host's kernel or run its programs: it is untrusted, because %s"
+              .formatted(disk, distrust));
+    }
   }
 
   /** Whether this user can run a command inside an image. */

@@ -171,6 +171,9 @@ public record Rebase(LibraryServices library, LiveImages images) {
       Progress progress)
       throws IOException {
     ImageReference ours = trees.ours();
+    for (ImageReference input : List.of(trees.common(), trees.theirs())) {
+      MountedImage.requireTrusted(input, library.distrust(input));
+    }
     Migrations steps =
         Migrations.of(
             GeneratedFiles.select(plan, false),

@@ -102,7 +102,9 @@ class EditSafeguardsTest {
 
   @Test
   void aWriteTokenCannotReleaseAVersionThatBoots() throws Exception {
-    start(Setting.WRITE_TOKEN);
+    store.start(Setting.WRITE_TOKEN);
+    store.prepare("checkin ~/web.raw web"); // what the token checks in is untrusted
+    store.prepare("access web --owner builder");
     Run run = store.run("edit web --test-boot -- touch tested");
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.err()).contains("web@2 was not made the default", "--release token");

@@ -69,6 +69,13 @@ class RemoteEditTest {
     good("checkin ~/web.raw web");
   }
 
+  /** What a limited token checks in is untrusted. */
+  private void startWithTrustedImage(Setting setting) throws Exception {
+    store.start(setting);
+    store.prepare("checkin ~/web.raw web");
+    store.prepare("access web --owner builder");
+  }
+
   private String good(String command) throws Exception {
     Run run = store.run(command);
     assertThat(run.status()).as(run.err()).isZero();
@@ -120,12 +127,36 @@ class RemoteEditTest {
   @ParameterizedTest
   @EnumSource(names = {"PLAIN", "CLUSTER", "WRITE_TOKEN"})
   void anOvertakenEditDoesNotBecomeTheDefault(Setting setting) throws Exception {
-    start(setting);
+    startWithTrustedImage(setting);
     Run slow = edit("touch slow", () -> good("edit web -- touch fix"));
     assertThat(slow.status()).isEqualTo(1);
     assertThat(slow.err()).contains("web@3 was not made the default", "changes of web@2");
     assertThat(good("ls web:/")).contains("fix").doesNotContain("slow");
     assertThat(good("ls web@3:/")).contains("slow");
+  }
+
+  @Test
+  void untrustedVersionsAreNotMounted() throws Exception {
+    start(Setting.OWNER);
+    store.prepare("checkin ~/web.raw base");
+    store.prepare("edit base --as app -- touch app");
+    store.prepare("checkin ~/web.raw base --derived-from web");
+    store.prepare("clone web vm");
+    String sha256 =
+        store
+            .prepare("ls web:/numbers --json")
+            .replaceFirst("(?s).*\\b(\\p{XDigit}{64})\\b.*", "$1");
+    for (String command :
+        List.of(
+            "edit web -- touch new",
+            "edit web --grow 100MiB",
+            "put vm:/copy " + sha256,
+            "rebase app --onto base",
+            "rebase app --onto base --dry-run")) {
+      Run refused = store.runOnHost(command);
+      assertThat(refused.status()).as(command).isEqualTo(1);
+      assertThat(refused.err()).contains("untrusted, because it comes from the user builder");
+    }
   }
 
   @Test
@@ -336,7 +367,7 @@ class RemoteEditTest {
       file.seek(510);
       file.writeShort(0x55aa);
     }
-    start(Setting.RELEASE_TOKEN);
+    startWithTrustedImage(Setting.RELEASE_TOKEN);
     assertThat(good("test-boot web")).contains("web@1: passed");
     assertThat(store.run("run web").err()).contains("needs --rm");
 

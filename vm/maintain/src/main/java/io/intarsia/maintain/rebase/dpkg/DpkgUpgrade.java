@@ -75,7 +75,7 @@ public final class DpkgUpgrade implements PackageUpgrade {
       List<String> command =
           List.of(
               "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
-      if (mounted.run(command, true, true) != 0) {
+      if (mounted.runImplicit(command) != 0) {
         throw new LibraryException(
             "cannot update the derived image: dpkg-divert failed for " + each.path());
       }
