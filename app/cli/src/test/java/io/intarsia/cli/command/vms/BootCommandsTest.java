@@ -204,6 +204,17 @@ class BootCommandsTest {
   }
 
   @Test
+  void refusesAnAllowedAddressThatCannotWork() throws IOException {
+    checkIn("tiny", diskThatPrints(""));
+    for (String address : List.of("127.0.0.1", "3142", "127.0.0.1:0", "::1:80", "a,b:80")) {
+      assertThat(Run.at(home, "run", "tiny", "--dry-run", "--allow-address", address).err())
+          .contains("invalid --allow-address '" + address + "'");
+    }
+    assertThat(Run.at(home, "run", "tiny", "--no-network", "--allow-address", "[::1]:80").err())
+        .contains("only one of: --allow-address, --no-network");
+  }
+
+  @Test
   void warnsOfUserDataWithoutAHeader() throws IOException {
     checkIn("tiny", diskThatPrints(""));
     Path file = home.resolve("user-data");
