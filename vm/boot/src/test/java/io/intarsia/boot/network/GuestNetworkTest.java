@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,8 @@ class GuestNetworkTest {
 
     public static void main(String[] arguments) throws IOException {
       String qemu = Emulator.ofHost().program();
-      try (NetworkNamespace network = NetworkNamespace.open(ACCESS, qemu, System.out::println)) {
+      Consumer<String> notes = System.out::println;
+      try (NetworkNamespace network = NetworkNamespace.open(ACCESS, qemu, notes)) {
         printProcesses("unused");
         probe(network, network.prefix(), "");
       }
