@@ -10,6 +10,7 @@ import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Access;
@@ -332,7 +333,8 @@ class DamageTest {
   /** Runs verify, and asserts that any damage report names the file. */
   private Findings verify(Path store, String file, String what) throws IOException {
     try (Library library = Libraries.open(store, keys)) {
-      List<VerifyResult.Damage> damaged = library.verify(false, 100, Progress.none()).damaged();
+      List<VerifyResult.Damage> damaged =
+          library.verify(VerifyRequest.full(), Progress.none()).damaged();
       Set<String> versions = new TreeSet<>();
       damaged.forEach(damage -> versions.addAll(damage.versions()));
       if (!damaged.isEmpty()) {
@@ -452,7 +454,7 @@ class DamageTest {
 
   private List<VerifyResult.Damage> findDamage(Path store) throws IOException {
     try (Library library = Libraries.open(store, keys)) {
-      return library.verify(false, 100, Progress.none()).damaged();
+      return library.verify(VerifyRequest.full(), Progress.none()).damaged();
     }
   }
 

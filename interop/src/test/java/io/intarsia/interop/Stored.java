@@ -8,6 +8,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkout.CheckOutRequest;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -118,7 +119,7 @@ public final class Stored {
 
   public static void assertSound(Path store, KeySource keys) throws IOException {
     try (Library library = Libraries.open(store, keys)) {
-      assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
+      assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
     }
   }
 }

@@ -434,17 +434,6 @@ public interface Library extends AutoCloseable {
   List<String> damages();
 
   /**
-   * Verifies the store.
-   *
-   * @param quick check only structures and tables of contents
-   * @param samplePercent the percentage of pack data to read, above 0 and up to 100
-   */
-  default VerifyResult verify(boolean quick, double samplePercent, Progress progress)
-      throws IOException {
-    return verify(new VerifyRequest(quick ? 0 : samplePercent, false), progress);
-  }
-
-  /**
    * Verifies the whole store and repairs as much as possible.
    *
    * @param from other stores and image files that may contain the lost data

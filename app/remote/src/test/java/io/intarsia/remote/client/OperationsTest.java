@@ -59,8 +59,7 @@ class OperationsTest {
       Set.of(
           "checkIn(ChangedDisk,CheckInRequest,Progress)",
           "openDisk(String,int)",
-          "scan(List,ContentScanner,Path,ScanVisitor,Progress)",
-          "verify(boolean,double,Progress)");
+          "scan(List,ContentScanner,Path,ScanVisitor,Progress)");
 
   private static final Set<Class<?>> WIRE_TYPES =
       Set.of(

@@ -9,6 +9,7 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.overview.DiskSpace;
 import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.progress.Progress;
@@ -131,7 +132,7 @@ class HealthCheckTest {
       Files.delete(pack);
       Files.write(pack, bytes);
     }
-    library.verify(false, 100, Progress.none());
+    library.verify(VerifyRequest.full(), Progress.none());
     assertThat(commands(library, now)).singleElement().asString().endsWith(": intarsia repair");
     library.repair(List.of(), KeySource.NONE, Progress.none());
     assertThat(commands(library, now)).isEmpty();

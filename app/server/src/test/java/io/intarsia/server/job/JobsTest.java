@@ -8,6 +8,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.server.http.RequestGate;
@@ -208,7 +209,10 @@ class JobsTest {
       cancelled += await(self[0]).error() == null ? 0 : 1;
     }
     assertThat(cancelled).isPositive();
-    assertThat(library.verify(false, 100, io.intarsia.library.progress.Progress.none()).damaged())
+    assertThat(
+            library
+                .verify(VerifyRequest.full(), io.intarsia.library.progress.Progress.none())
+                .damaged())
         .isEmpty();
   }
 }

@@ -12,6 +12,7 @@ import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -174,12 +175,12 @@ class StoredBackupsTest {
       }
       library.remove(new ImageReference("web", 9), false);
       library.gc(false, Progress.none());
-      library.verify(false, 100, Progress.none());
+      library.verify(VerifyRequest.full(), Progress.none());
       assertThat(lastGoodVersion(library)).isEqualTo("web@8");
       for (Path pack : files("packs")) {
         Files.delete(pack);
       }
-      library.verify(false, 100, Progress.none());
+      library.verify(VerifyRequest.full(), Progress.none());
       assertThat(onlyStatus(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.MISSING);
     }
   }

@@ -20,6 +20,7 @@ import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
@@ -164,7 +165,7 @@ class SameVersionTest {
     library.remove(ImageReference.parse("image@2"), false);
     library.gc(false, Progress.none());
     assertRoundTrips("other");
-    assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
+    assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
   }
 
   /** Observes which threads run: those that compare, or those that store. */
@@ -326,7 +327,7 @@ class SameVersionTest {
     }
     assertRoundTrips("other");
     library.gc(false, Progress.none());
-    assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
+    assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
     assertRoundTrips("other");
   }
 

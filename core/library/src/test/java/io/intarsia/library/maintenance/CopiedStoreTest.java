@@ -117,9 +117,9 @@ class CopiedStoreTest {
   private static void assertIntact(Path copy, int versions) throws IOException {
     try (Library library = Libraries.open(copy)) {
       assertThat(library.versions("disk")).hasSizeGreaterThanOrEqualTo(versions);
-      assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
+      assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
       library.gc(false, Progress.none());
-      assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
+      assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
     }
   }
 }

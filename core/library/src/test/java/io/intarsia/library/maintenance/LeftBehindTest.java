@@ -73,8 +73,8 @@ class LeftBehindTest {
     assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .hasSize(1);
     try (Library library = Libraries.open(directory)) {
-      assertThat(library.verify(false, 100, Progress.none()).damaged()).isEmpty();
-      assertThat(library.verify(true, 0, Progress.none()).damaged()).isEmpty();
+      assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
+      assertThat(library.verify(new VerifyRequest(0, false), Progress.none()).damaged()).isEmpty();
       library.gc(false, Progress.none());
     }
     assertThat(Verify.run(StoreBackend.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())

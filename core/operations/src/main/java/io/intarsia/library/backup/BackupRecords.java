@@ -65,16 +65,13 @@ public interface BackupRecords {
    * The off-site copies of the images that the user may read. A destination may appear more than
    * once.
    */
-  default List<CopiedBackups> copies() throws IOException {
-    return CopiedBackups.newestIn(list());
-  }
+  List<CopiedBackups> copies() throws IOException;
 
   /**
    * Records that another store holds these versions of an image, and no others. Does nothing in a
    * read-only store, or without permission to add versions to the image.
    */
-  default void recordCopies(String image, String destination, List<Integer> versions)
-      throws IOException {}
+  void recordCopies(String image, String destination, List<Integer> versions) throws IOException;
 
   /** The last 35 runs of a host, including those of retired jobs, newest first, with their logs. */
   List<NightlyRun> runsOn(String host) throws IOException;

@@ -1,7 +1,6 @@
 package io.intarsia.library.backup;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +17,4 @@ public record CopiedBackups(
     boolean isMirror,
     List<String> versions,
     boolean isExact,
-    @Nullable Instant newest) {
-  /** What is known from a list that has only the newest copy of each VM. */
-  static List<CopiedBackups> newestIn(List<BackupStatus> vms) {
-    List<CopiedBackups> copies = new ArrayList<>();
-    for (BackupStatus vm : vms) {
-      BackupCheck copy = vm.check(BackupCheck.Kind.OFFSITE);
-      if (copy != null) {
-        List<String> version = List.of(vm.image() + "@" + copy.version());
-        copies.add(new CopiedBackups(copy.detail(), false, version, false, copy.time()));
-      }
-    }
-    return copies;
-  }
-}
+    @Nullable Instant newest) {}

@@ -192,6 +192,11 @@ public final class ClientCheckIn implements AutoCloseable {
     }
 
     @Override
+    public boolean probe(boolean removes) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public byte[] missing(List<String> common, InputStream names) {
       throw new UnsupportedOperationException();
     }
@@ -203,6 +208,12 @@ public final class ClientCheckIn implements AutoCloseable {
 
     @Override
     public Received finish(
+        SentVersion version, List<String> common, String name, Progress progress) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Received finishKeepingDefault(
         SentVersion version, List<String> common, String name, Progress progress) {
       throw new UnsupportedOperationException();
     }

@@ -78,9 +78,7 @@ public interface Transfer {
    * @param removes whether the user's token or SSH key must also allow removing versions
    * @return false if less than 1 GiB is known to be free
    */
-  default boolean probe(boolean removes) throws IOException {
-    throw new LibraryException("this store cannot be tested");
-  }
+  boolean probe(boolean removes) throws IOException;
 
   /**
    * Returns those of the given versions that are here, readable and not known to be damaged, in
@@ -125,10 +123,8 @@ public interface Transfer {
    * Like {@link #finish}, but first pins the image's current default version. It needs no more
    * permissions than that method.
    */
-  default Received finishKeepingDefault(
-      SentVersion version, List<String> common, String name, Progress progress) throws IOException {
-    throw new LibraryException("this store cannot keep its default version");
-  }
+  Received finishKeepingDefault(
+      SentVersion version, List<String> common, String name, Progress progress) throws IOException;
 
   /**
    * Applies the sender's default version, lock, labels, description, owner and access list to an

@@ -812,8 +812,8 @@ class OperationRightsTest {
         user -> user.library.verify(new VerifyRequest(0, false), NO_PROGRESS));
     addRule(
         ADMINISTRATOR,
-        "Library.verify(boolean,double,Progress)",
-        user -> user.library.verify(true, 0, NO_PROGRESS));
+        "Library.verify(VerifyRequest,Progress)",
+        user -> user.library.verify(new VerifyRequest(0, false), NO_PROGRESS));
     addRule(ADMINISTRATOR, "Library.settings()", user -> user.library.settings());
     addRule(
         ADMINISTRATOR,
