@@ -7,5 +7,6 @@
   <description>NBD server over stored versions and live images</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
   </dependencies>
 </project>

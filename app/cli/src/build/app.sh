@@ -17,13 +17,14 @@ home=$(cd -- "$(dirname -- "$0")/../../../.." && pwd -P)
 mkdir -p "$app/native"
 
 # Every start reads a SQLite resource, and therefore the jar's directory. Bouncy Castle has three fifths of all classes and is needed only
-# for encrypted stores and OpenPGP signatures, so it gets its own jar.
-bcprov= bcpg= bcutil= sqlite= zstd=
+# for encrypted stores, TLS keys and OpenPGP signatures, so it gets its own jar.
+bcprov= bcpg= bcpkix= bcutil= sqlite= zstd=
 for jar in "$@"; do
   shift
   case ${jar##*/} in
   bcprov-*) bcprov=$jar && continue ;;
   bcpg-*) bcpg=$jar && continue ;;
+  bcpkix-*) bcpkix=$jar && continue ;;
   bcutil-*) bcutil=$jar && continue ;;
   sqlite-jdbc-*) sqlite=$jar ;;
   zstd-jni-*) zstd=$jar ;;
@@ -48,7 +49,7 @@ if [ "$(uname -m)" = x86_64 ]; then
   sh "$home/core/bytes/src/main/c/compile.sh" "$app/native/libintarsia-sha256.so" || echo "no working C compiler: using the JDK's SHA-256"
 fi
 if [ ! -e "$app/intarsia.jar" ]; then
-  merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcutil"
+  merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcpkix" "$bcutil"
   merge "$app/intarsia.jar" "$@"
 fi
 

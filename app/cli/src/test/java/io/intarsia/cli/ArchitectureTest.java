@@ -180,7 +180,8 @@ class ArchitectureTest {
   @Test
   void onlyImageWritersUseChannels() {
     forbid(
-        in("formats").and(named(".*Writer").negate()),
+        // ZipReader gives its library a LimitedChannel, which reads a ByteSource.
+        in("formats").and(named(".*Writer|ZipReader").negate()),
         below("java.nio.channels"),
         "parsers take a ByteSource, so that they can be fuzzed and read whatever is stored");
   }

@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -63,11 +64,17 @@ final class ConfigFile {
     }
   }
 
-  /** An unreadable file must not stop commands that are given their store. */
-  private static String text(Path file) {
+  /**
+   * An unreadable file must not stop commands that are given their store. One in another encoding
+   * does, because its settings were meant to apply.
+   */
+  private static String text(Path file) throws IOException {
     try {
       return Files.isRegularFile(file) ? WrittenText.read(file) : "";
     } catch (IOException e) {
+      if (e.getCause() instanceof CharacterCodingException) {
+        throw e;
+      }
       return "";
     }
   }

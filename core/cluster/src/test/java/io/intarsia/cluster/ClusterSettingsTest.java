@@ -91,7 +91,7 @@ class ClusterSettingsTest {
             "postgresql://anna:p%40s%2Fs+@one,two:5433/images?ssl=true",
             "postgres://anna:p@s%2Fs+@one,two:5433/images?ssl=true",
             "postgresql://one,two:5433/images?user=anna&ssl=true&password=p%40s%2Fs+")) {
-      Files.write(file, ("\uFEFF" + text.formatted(url)).getBytes(StandardCharsets.UTF_16LE));
+      Files.write(file, ("\uFEFF" + text.formatted(url)).getBytes(StandardCharsets.UTF_8));
       ClusterSettings read = ClusterSettings.read(file, environment, messages::add);
       assertThat(read.database()).isEqualTo("jdbc:postgresql://one,two:5433/images?ssl=true");
       assertThat(List.of(read.user(), read.password())).containsExactly("anna", "p@s/s+");

@@ -6,9 +6,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -61,7 +63,9 @@ public final class TlsIdentity {
     try {
       char[] noPassword = new char[0];
       Certificate[] chain = certificates(certificates).toArray(new Certificate[0]);
-      PrivateKey own = PemKey.read(key, chain[0].getPublicKey());
+      PrivateKey own =
+          KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm())
+              .generatePrivate(PemKey.read(key));
       if (!isPair(own, chain[0].getPublicKey())) {
         throw new IOException(key + " does not match the certificate in " + certificates);
       }
@@ -112,7 +116,8 @@ public final class TlsIdentity {
   private static Collection<? extends Certificate> certificates(Path file)
       throws IOException, GeneralSecurityException {
     Collection<? extends Certificate> all;
-    try (InputStream in = new ByteArrayInputStream(WrittenText.plain(Files.readAllBytes(file)))) {
+    String pem = WrittenText.read(file, TrustedCertificates.MAX_MEBIBYTES);
+    try (InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))) {
       all = CertificateFactory.getInstance("X.509").generateCertificates(in);
     } catch (CertificateException e) {
       throw new IOException(file + " contains no valid PEM certificate: " + e.getMessage(), e);

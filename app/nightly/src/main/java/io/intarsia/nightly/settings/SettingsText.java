@@ -3,8 +3,6 @@ package io.intarsia.nightly.settings;
 import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -28,7 +26,7 @@ public final class SettingsText {
     try {
       return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
           ? ""
-          : withPlainSpaces(decode(file).replaceAll("\r\n?", "\n"));
+          : withPlainSpaces(WrittenText.readReplacing(file).replaceAll("\r\n?", "\n"));
     } catch (IOException e) {
       String why = Failure.of(e).message();
       throw new IOException(why.startsWith(file.toString()) ? why : file + ": " + why, e);
@@ -38,21 +36,5 @@ public final class SettingsText {
   /** Text that was copied from a web page may have no-break spaces. */
   static String withPlainSpaces(String text) {
     return text.replace('\u00A0', ' ');
-  }
-
-  /** A comment in a legacy encoding must not make the whole file unreadable. */
-  private static String decode(Path file) throws IOException {
-    try {
-      return WrittenText.read(file);
-    } catch (IOException e) {
-      if (!(e.getCause() instanceof CharacterCodingException)) {
-        throw e;
-      }
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      if (text.indexOf('\0') >= 0) {
-        throw e;
-      }
-      return text;
-    }
   }
 }

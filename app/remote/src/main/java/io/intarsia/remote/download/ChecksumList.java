@@ -4,6 +4,7 @@ import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +30,16 @@ record ChecksumList(String text, @Nullable String signer) {
       throws IOException {
     String name = Source.shown(location);
     byte[] file = read(client, location);
-    ClearSigned inline = ClearSigned.of(WrittenText.plain(file));
-    String text =
-        new String(
-            inline == null ? WrittenText.plain(file) : inline.textBytes(), StandardCharsets.UTF_8);
+    String text;
+    try {
+      text = WrittenText.of(file);
+    } catch (CharacterCodingException e) {
+      throw unusable(location, "the checksum list " + name + " is not UTF-8 text");
+    }
+    ClearSigned inline = ClearSigned.of(text.getBytes(StandardCharsets.UTF_8));
+    if (inline != null) {
+      text = new String(inline.textBytes(), StandardCharsets.UTF_8);
+    }
     if (keys == null) {
       return new ChecksumList(text, null);
     }

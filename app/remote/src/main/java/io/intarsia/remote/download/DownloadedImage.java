@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.file.FileSource;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.bytes.text.SizeText;
-import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -94,7 +93,7 @@ public record DownloadedImage(Path file, Path scratch, @Nullable String format, 
     if (disk.size() > MAX_TEXT_BYTES || disk.size() % SECTOR_BYTES == 0) {
       return false;
     }
-    for (byte each : WrittenText.plain(disk.read(0, (int) disk.size()))) {
+    for (byte each : disk.read(0, (int) disk.size())) {
       if (each >= 0 && each < ' ' && !Character.isWhitespace(each)) {
         return false;
       }

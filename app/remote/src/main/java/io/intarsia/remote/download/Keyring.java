@@ -52,7 +52,8 @@ final class Keyring {
     }
     if (certificates.isEmpty()) {
       throw new LibraryException(
-          name + " has no readable OpenPGP public keys; create a keyring with 'gpg --export KEY'");
+          name
+              + " has no readable OpenPGP public keys, in binary form or as UTF-8 text; create a keyring with 'gpg --export KEY'");
     }
   }
 

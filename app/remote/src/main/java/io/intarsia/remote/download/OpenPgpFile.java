@@ -1,6 +1,5 @@
 package io.intarsia.remote.download;
 
-import io.intarsia.bytes.text.WrittenText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -212,9 +211,10 @@ final class OpenPgpFile {
       }
       return packets.toByteArray();
     }
+    // The armor is ASCII, but may follow the three bytes of a byte order mark.
     String[] blocks =
-        new String(WrittenText.plain(file), StandardCharsets.ISO_8859_1)
-            .split("(?m)^-----BEGIN PGP ", -1);
+        new String(file, StandardCharsets.ISO_8859_1)
+            .split("(?m)^(\\xEF\\xBB\\xBF)?-----BEGIN PGP ", -1);
     for (int i = 1; i < blocks.length; i++) {
       byte[] block = ("-----BEGIN PGP " + blocks[i]).getBytes(StandardCharsets.ISO_8859_1);
       try (ArmoredInputStream in = new ArmoredInputStream(new ByteArrayInputStream(block))) {

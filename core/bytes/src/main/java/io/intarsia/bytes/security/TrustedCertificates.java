@@ -3,6 +3,7 @@ package io.intarsia.bytes.security;
 import io.intarsia.bytes.text.WrittenText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The CAs that TLS clients trust. The bundled Java runtime does not know those of the system. */
 public final class TrustedCertificates {
+  /** The size limit of a bundle; that of a distribution may exceed 1 MiB. */
+  public static final int MAX_MEBIBYTES = 16;
+
   /** The CA bundles of Debian, Fedora and RHEL (new, then old), SUSE (both), and Alpine. */
   private static final List<Path> SYSTEM_BUNDLES =
       List.of(
@@ -93,10 +97,9 @@ public final class TrustedCertificates {
               + " (SSL_CERT_FILE): "
               + (Files.exists(file) ? "permission denied" : "no such file"));
     }
+    byte[] pem = WrittenText.read(file, MAX_MEBIBYTES).getBytes(StandardCharsets.UTF_8);
     Collection<? extends Certificate> all =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(
-                new ByteArrayInputStream(WrittenText.plain(Files.readAllBytes(file))));
+        CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem));
     if (all.isEmpty()) {
       throw new CertificateException("the file is empty");
     }

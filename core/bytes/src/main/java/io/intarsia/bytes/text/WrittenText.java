@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
-/** Decodes user-written text: UTF-8 or UTF-16, with any byte order mark and line endings. */
+/** Decodes user-written text: UTF-8, with or without a byte order mark and carriage returns. */
 public final class WrittenText {
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?md)^\uFEFF");
 
   private WrittenText() {}
 
@@ -23,6 +24,19 @@ public final class WrittenText {
 
   /** Reads a text file of up to the given size; errors name the file. */
   public static String read(Path file, int maxMebibytes) throws IOException {
+    return read(file, maxMebibytes, CodingErrorAction.REPORT);
+  }
+
+  /**
+   * Like {@link #read(Path)}, but bytes that are not UTF-8 become U+FFFD. This is for the settings
+   * of unattended work, which a comment must not stop.
+   */
+  public static String readReplacing(Path file) throws IOException {
+    return read(file, 1, CodingErrorAction.REPLACE);
+  }
+
+  private static String read(Path file, int maxMebibytes, CodingErrorAction malformed)
+      throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory; specify a file");
     }
@@ -39,9 +53,9 @@ public final class WrittenText {
               + " MiB; check that you specified the right file");
     }
     try {
-      return of(bytes);
+      return decode(bytes, malformed);
     } catch (CharacterCodingException e) {
-      throw new IOException(file + " is not a text file: save it as UTF-8", e);
+      throw new IOException(file + " is not UTF-8 text; save it as UTF-8", e);
     }
   }
 
@@ -50,46 +64,27 @@ public final class WrittenText {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
   }
 
-  /** Decodes text, normalizing line endings to {@code \n}. */
+  /**
+   * Decodes UTF-8, and normalizes line endings to {@code \n}. A byte order mark may begin any line,
+   * as in a concatenated certificate chain.
+   *
+   * @throws CharacterCodingException if the bytes are not UTF-8, or contain a NUL
+   */
   public static String of(byte[] bytes) throws CharacterCodingException {
-    String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    return decode(bytes, CodingErrorAction.REPORT);
+  }
+
+  private static String decode(byte[] bytes, CodingErrorAction malformed)
+      throws CharacterCodingException {
+    String text =
+        StandardCharsets.UTF_8
+            .newDecoder()
+            .onMalformedInput(malformed)
+            .decode(ByteBuffer.wrap(bytes))
+            .toString();
     if (text.indexOf('\0') >= 0) {
       throw new MalformedInputException(1);
     }
-    return (text.startsWith(String.valueOf(BYTE_ORDER_MARK)) ? text.substring(1) : text)
-        .replace("\r\n", "\n");
-  }
-
-  /**
-   * Converts text to UTF-8 without byte order marks, even in concatenated files such as certificate
-   * chains. Binary data is returned unchanged.
-   */
-  public static byte[] plain(byte[] bytes) {
-    try {
-      return of(bytes).replace("\n" + BYTE_ORDER_MARK, "\n").getBytes(StandardCharsets.UTF_8);
-    } catch (CharacterCodingException e) {
-      return bytes;
-    }
-  }
-
-  private static Charset charset(byte[] bytes) {
-    int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
-    if (mark == BYTE_ORDER_MARK || hasZeroBytesAt(bytes, 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    return mark == Character.reverseBytes(BYTE_ORDER_MARK) || hasZeroBytesAt(bytes, 1)
-        ? StandardCharsets.UTF_16LE
-        : StandardCharsets.UTF_8;
-  }
-
-  /**
-   * Whether at least half of the bytes at even or odd offsets are zero, as in Latin UTF-16 text.
-   */
-  private static boolean hasZeroBytesAt(byte[] bytes, int first) {
-    int zeros = 0;
-    for (int at = first; at < bytes.length; at += 2) {
-      zeros += bytes[at] == 0 ? 1 : 0;
-    }
-    return bytes.length > 0 && bytes.length % 2 == 0 && zeros * 4 >= bytes.length;
+    return BYTE_ORDER_MARK.matcher(text).replaceAll("").replace("\r\n", "\n");
   }
 }

@@ -79,7 +79,7 @@ public final class ContainerSignatures {
 
   /** Whether these are the first bytes of a VMDK descriptor, or all of it. */
   public static boolean isVmdkDescriptor(byte[] head) {
-    return VMDK_DESCRIPTOR.matcher(DescriptorText.beginning(head)).find();
+    return VMDK_DESCRIPTOR.matcher(TextSignature.of(head)).find();
   }
 
   /** Names known non-disk formats for which there is no reader. */

@@ -47,7 +47,7 @@ enum ForeignSignatures {
 
   /** A tag, or the status line that {@code curl -i} saves in front of it. */
   private static final Pattern WEB_PAGE =
-      Pattern.compile("(?i)[\\s\\uFEFF]*+(<[!?a-z]|HTTP/[\\d.]++ \\d{3})");
+      Pattern.compile("(?i)\\s*+(<[!?a-z]|HTTP/[\\d.]++ \\d{3})");
 
   private static final int WEB_PAGE_HEAD_BYTES = 16 << 10;
 
@@ -94,8 +94,8 @@ enum ForeignSignatures {
   /** A disk has control characters in its first sectors, whatever else it begins with. */
   private static boolean isWebPage(ByteSource file) throws IOException {
     byte[] head = file.read(0, (int) Math.min(WEB_PAGE_HEAD_BYTES, file.size()));
-    String text = DescriptorText.beginning(head);
-    return WEB_PAGE.matcher(text).lookingAt() && DescriptorText.isText(head);
+    String text = TextSignature.of(head);
+    return WEB_PAGE.matcher(text).lookingAt() && TextSignature.isText(head);
   }
 
   private static String text(ByteSource file, long fileOffset) throws IOException {

@@ -11,8 +11,6 @@ import io.intarsia.packages.advisory.Advisory;
 import io.intarsia.packages.advisory.Rating;
 import io.intarsia.packages.advisory.Severity;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -46,7 +44,7 @@ class FindingFilterTest {
   private static final String IMAGE = "{'@id':'pkg:generic/web'}";
 
   @TempDir Path home = Path.of("");
-  private Charset charset = StandardCharsets.UTF_8;
+  private String mark = "";
 
   @ParameterizedTest
   @CsvSource({
@@ -172,7 +170,7 @@ class FindingFilterTest {
 
   @Test
   void readsFilesSavedOnWindows() throws IOException {
-    charset = StandardCharsets.UTF_16;
+    mark = "\uFEFF";
     assertThat(
             apply(
                 filter("CVE-2030-0002\r\n\r\n# end\r\n", statement("fixed", IMAGE, "")), TWO_CVES))
@@ -222,8 +220,8 @@ class FindingFilterTest {
         "{'@context':'https://openvex.dev/ns/v0.2.0','timestamp':'2030-01-01T00:00:00Z','statements':[\n"
             + String.join(",", statements)
             + "]}";
-    Path ignore = Files.writeString(home.resolve("ignore"), ignored, charset);
-    Path vex = Files.writeString(home.resolve("vex"), document.replace('\'', '"'), charset);
+    Path ignore = Files.writeString(home.resolve("ignore"), mark + ignored);
+    Path vex = Files.writeString(home.resolve("vex"), mark + document.replace('\'', '"'));
     return new FindingFilter(
         Set.of(),
         false,

@@ -1,6 +1,5 @@
 package io.intarsia.store.crypt;
 
-import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.store.error.KeyException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -47,7 +46,7 @@ public final class Secret {
     Secret exact = exact(bytes);
     String text;
     try {
-      text = WrittenText.of(bytes).strip();
+      text = decode(bytes).strip();
     } catch (CharacterCodingException e) {
       return exact;
     }
@@ -75,6 +74,28 @@ public final class Secret {
     }
     legacyForms.remove(clean);
     return new Secret(clean.bytes, clean.random, List.copyOf(legacyForms));
+  }
+
+  /** Key slots depend on these rules, which docs/internals/formats/encryption.md specifies. */
+  private static String decode(byte[] bytes) throws CharacterCodingException {
+    int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
+    Charset charset = StandardCharsets.UTF_8;
+    if (mark == 0xFEFF || hasZeroBytesAt(bytes, 0)) {
+      charset = StandardCharsets.UTF_16BE;
+    } else if (mark == 0xFFFE || hasZeroBytesAt(bytes, 1)) {
+      charset = StandardCharsets.UTF_16LE;
+    }
+    String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    return (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).replace("\r\n", "\n");
+  }
+
+  /** Whether at least half of the bytes at even or odd offsets are zero, as in Latin UTF-16. */
+  private static boolean hasZeroBytesAt(byte[] bytes, int first) {
+    int zeros = 0;
+    for (int at = first; at < bytes.length; at += 2) {
+      zeros += bytes[at] == 0 ? 1 : 0;
+    }
+    return bytes.length > 0 && bytes.length % 2 == 0 && zeros * 4 >= bytes.length;
   }
 
   private static boolean hasControls(String text) {

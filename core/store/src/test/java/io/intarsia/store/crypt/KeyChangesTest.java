@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.ForwardingBlobs;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,15 +117,14 @@ class KeyChangesTest {
   @Test
   void opensLegacySlotWithRawFileOrPassphrase() throws IOException {
     KeyChanges changes = changes(open(random(1)));
-    for (byte[] file :
-        List.of(
-            "\uFEFFcorrect horse\r\n".getBytes(UTF_8),
-            "\uFEFFa battery staple\r\n".getBytes(UTF_16LE))) {
+    for (var typed :
+        List.of(Map.entry(UTF_8, "correct horse"), Map.entry(UTF_16LE, "a battery staple"))) {
+      byte[] file = ("\uFEFF" + typed.getValue() + "\r\n").getBytes(typed.getKey());
       Secret older = Secret.of(file).variants().get(1);
       assertThat(older).isNotEqualTo(Secret.of(file));
       int slot = changes.add(older);
       assertThat(open(Secret.of(file)).slotId()).isEqualTo(slot);
-      assertThat(open(passphrase(WrittenText.of(file).strip())).slotId()).isEqualTo(slot);
+      assertThat(open(passphrase(typed.getValue())).slotId()).isEqualTo(slot);
       changes.remove(slot); // each further slot costs every attempt an Argon2 run
     }
     int spaces = changes.add(Secret.of(" words  \n".getBytes(UTF_8)).variants().get(1));

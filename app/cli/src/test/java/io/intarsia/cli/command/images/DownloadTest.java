@@ -296,7 +296,7 @@ class DownloadTest {
         .contains("checksum mismatch");
     assertThat(failure("checkin", url, "a", "--checksums", publishChecksums(2)))
         .contains("checksum mismatch");
-    assertThat(failure("checkin", url, "a", "--checksums", url)).contains("has no SHA-256");
+    assertThat(failure("checkin", url, "a", "--checksums", url)).contains("is not UTF-8 text");
     assertThat(failure("checkin", mirror.url("/gone"), "a")).contains("404");
     assertThat(failure("checkin", mirror.redirect("/loop", "/loop"), "a"))
         .contains("redirects more");

@@ -164,7 +164,7 @@ class UpstreamTest {
   }
 
   @Test
-  void acceptsCommonEncodingsLineEndingsAndWhitespace() throws Exception {
+  void acceptsCommonLineEndingsAndWhitespaceButNotUtf16() throws Exception {
     String clean = "# caf\u00e9\n" + publish("test", "a", 1);
     Files.writeString(userFile(), clean);
     JsonNode expected = Run.json(home, "upstreams");
@@ -172,12 +172,13 @@ class UpstreamTest {
     for (byte[] saved :
         List.of(
             windows.getBytes(UTF_8),
-            windows.getBytes(UTF_16LE),
             clean.strip().getBytes(ISO_8859_1),
             clean.replace(" = ", "\u00a0= ").replace("\"\n", " \"\n").getBytes(UTF_8))) {
       Files.write(userFile(), saved);
       assertThat(Run.json(home, "upstreams")).isEqualTo(expected);
     }
+    Files.write(userFile(), windows.getBytes(UTF_16LE));
+    assertThat(failure(1, "upstreams")).contains(userFile() + " is not UTF-8 text");
   }
 
   @ParameterizedTest

@@ -116,6 +116,12 @@ class DefaultStoreTest {
     assertThat(run.err()).contains("host.toml, line ", "threads");
   }
 
+  @Test
+  void reportsSettingsInAnotherEncodingInsteadOfIgnoringThem() throws IOException {
+    Files.writeString(home.resolve("host.toml"), "threads = 1", StandardCharsets.UTF_16);
+    assertThat(run("where", "--store", "/option").err()).contains("host.toml is not UTF-8 text");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"host.toml", ".config"})
   void reportsABrokenSymlinkInsteadOfFallingBack(String link) throws IOException {

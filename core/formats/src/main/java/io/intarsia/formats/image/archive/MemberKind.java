@@ -1,7 +1,7 @@
 package io.intarsia.formats.image.archive;
 
 import io.intarsia.formats.image.ContainerSignatures;
-import io.intarsia.formats.image.DescriptorText;
+import io.intarsia.formats.image.TextSignature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -90,7 +90,7 @@ public enum MemberKind {
     if (hasDiskSize && name.indexOf('.') < 0) {
       return LIKELY_DISK;
     }
-    boolean isText = head.length > 0 && DescriptorText.isText(head);
+    boolean isText = head.length > 0 && TextSignature.isText(head);
     boolean isDocument =
         DOCUMENT_NAME.matcher(name).matches() ? isText || !hasDiskSize : isText && !hasDiskSize;
     return isDocument ? NOT_A_DISK : UNKNOWN;

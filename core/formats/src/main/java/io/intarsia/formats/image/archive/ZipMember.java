@@ -1,7 +1,6 @@
 package io.intarsia.formats.image.archive;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.Zeros;
@@ -16,7 +15,7 @@ import java.io.IOException;
  * A file in a zip archive.
  *
  * @param method of compression, or {@link #ENCRYPTED}
- * @param headerOffset the offset of its local header
+ * @param dataOffset the offset of its compressed data
  * @param compressedSize its size in the archive
  */
 record ZipMember(
@@ -25,14 +24,13 @@ record ZipMember(
     int method,
     long crc,
     ByteSource archive,
-    long headerOffset,
+    long dataOffset,
     long compressedSize,
     Unpacking unpacking)
     implements ArchiveMember {
   /** In place of a method. */
   static final int ENCRYPTED = -1;
 
-  private static final int LOCAL_BYTES = 30;
   private static final int BLOCK_BYTES = 1 << 16;
 
   @Override
@@ -90,15 +88,9 @@ record ZipMember(
   }
 
   private PlainStream stream() throws IOException {
-    if (!Ranges.fits(headerOffset, LOCAL_BYTES, archive.size())) {
+    if (!Ranges.fits(dataOffset, compressedSize, archive.size())) {
       throw new MalformedException(archive.description(), "member " + name + " is truncated");
     }
-    byte[] header = archive.read(headerOffset, LOCAL_BYTES);
-    long data =
-        headerOffset + LOCAL_BYTES + LittleEndian.u16(header, 26) + LittleEndian.u16(header, 28);
-    if (!Ranges.fits(data, compressedSize, archive.size())) {
-      throw new MalformedException(archive.description(), "member " + name + " is truncated");
-    }
-    return ZipMethods.open(archive.slice(name, data, compressedSize), method, size, crc);
+    return ZipMethods.open(archive.slice(name, dataOffset, compressedSize), method, size, crc);
   }
 }

@@ -1,7 +1,7 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.image.DescriptorText;
+import io.intarsia.formats.image.TextSignature;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ public final class ApplianceSignatures {
   /** Whether a file is a text that begins like an OVF descriptor. */
   public static boolean isDescriptor(ByteSource file) throws IOException {
     int length = (int) Math.min(HEAD_BYTES, file.size());
-    String text = DescriptorText.decode(file.read(0, length));
+    String text = TextSignature.of(file.read(0, length));
     return text.stripLeading().startsWith("<")
         && text.contains("Envelope")
         && text.toLowerCase(Locale.ROOT).contains("ovf");

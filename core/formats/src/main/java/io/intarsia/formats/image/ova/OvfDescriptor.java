@@ -2,10 +2,9 @@ package io.intarsia.formats.image.ova;
 
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.formats.image.FileReferences;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +22,6 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.ErrorHandler;
-import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
@@ -164,11 +162,15 @@ record OvfDescriptor(List<Disk> disks, List<String> otherFiles) {
     try {
       DocumentBuilder builder = factory().newDocumentBuilder();
       builder.setErrorHandler(new Strict());
-      document = builder.parse(new InputSource(new StringReader(DescriptorText.decode(xml))));
+      document = builder.parse(new ByteArrayInputStream(xml));
     } catch (ParserConfigurationException e) {
       throw new IllegalStateException(e);
     } catch (SAXException | IOException | RuntimeException e) {
-      throw new MalformedException(where, "the OVF descriptor is damaged: " + e.getMessage(), e);
+      throw new MalformedException(
+          where,
+          "the OVF descriptor is damaged, or not in the encoding that it declares: "
+              + e.getMessage(),
+          e);
     }
     if (!"Envelope".equals(document.getDocumentElement().getLocalName())) {
       throw new MalformedException(where, "the root element of the OVF descriptor is not Envelope");

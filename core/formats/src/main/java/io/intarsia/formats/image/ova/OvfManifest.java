@@ -2,12 +2,13 @@ package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.security.MessageDigests;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;
-import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -34,8 +35,14 @@ record OvfManifest(List<Line> lines) {
   /** Leaves out lines about the manifest itself: no file can hold its own digest. */
   private static OvfManifest parse(ArchiveFiles files, Attachment manifest) throws IOException {
     String where = files.where();
+    String text;
+    try {
+      text = WrittenText.of(manifest.bytes());
+    } catch (CharacterCodingException e) {
+      throw new MalformedException(where, "the OVA manifest is not UTF-8 text" + SKIP_ADVICE, e);
+    }
     List<Line> lines = new ArrayList<>();
-    for (String raw : DescriptorText.decode(manifest.bytes()).lines().toList()) {
+    for (String raw : text.lines().toList()) {
       String line = raw.strip();
       Matcher parts = LINE.matcher(line);
       if (line.isEmpty() || (parts.matches() && isItself(files, manifest, parts.group(2)))) {

@@ -1,9 +1,12 @@
 package io.intarsia.formats.image.vmdk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.image.DescriptorText;
+import io.intarsia.formats.image.TextSignature;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +33,12 @@ record VmdkDescriptor(
     int sectorBytes) {
   static final long NO_PARENT = 0xFFFFFFFFL;
   private static final int MAX_EXTENTS = 4096;
+
+  /** In UTF-16, a zero byte comes before this many characters. */
+  private static final int MIN_CHARS = 4;
+
+  private static final Pattern ENCODING =
+      Pattern.compile("(?im)^\\s*encoding\\s*=\\s*\"?([\\w.:-]+)");
   private static final Pattern EXTENT =
       Pattern.compile(
           "(RW|RDONLY|NOACCESS)\\s+(\\d{1,18})\\s+(\\w+)(?:\\s+\"([^\"]*)\"(?:\\s+(\\d{1,18}))?)?.*");
@@ -39,10 +48,16 @@ record VmdkDescriptor(
    */
   record Extent(String access, long sectors, String type, String name, long startSector) {}
 
-  /** Parses the text up to the first zero, in any encoding. */
+  /** Parses the text up to the first zero, in the encoding that it declares, or else UTF-8. */
   static VmdkDescriptor parse(String where, byte[] bytes) throws IOException {
-    String text = DescriptorText.decode(bytes);
+    String ascii = TextSignature.of(bytes);
+    Matcher declared = ENCODING.matcher(ascii);
+    Charset charset = declared.find() ? Charset.forName(declared.group(1), UTF_8) : UTF_8;
+    String text = new String(bytes, charset).replace("\uFEFF", "");
     int end = text.indexOf(0);
+    if (end >= 0 && end < MIN_CHARS && ascii.length() >= MIN_CHARS) {
+      throw new UnsupportedException(where, "the VMDK descriptor is UTF-16; save it as UTF-8");
+    }
     long contentId = NO_PARENT;
     long parentContentId = NO_PARENT;
     String parentName = null;
@@ -78,6 +93,18 @@ record VmdkDescriptor(
     }
     return new VmdkDescriptor(
         contentId, parentContentId, parentName, extents, tracked, sectorBytes);
+  }
+
+  /** Rejects a file name that was not decoded. Elsewhere, such bytes do no harm. */
+  static String fileName(String where, String name) throws MalformedException {
+    if (name.contains("\uFFFD")) {
+      throw new MalformedException(
+          where,
+          "the file name '"
+              + name
+              + "' is not in the VMDK descriptor's encoding; correct its line 'encoding'");
+    }
+    return name;
   }
 
   private static Extent extent(String where, Matcher line) throws IOException {

@@ -56,7 +56,7 @@ final class VmdkExtents implements AutoCloseable {
   }
 
   private ByteSource open(VmdkDescriptor.Extent extent, BackingFiles allowed) throws IOException {
-    ByteSource file = allowed.open(extent.name()).source();
+    ByteSource file = allowed.open(VmdkDescriptor.fileName(description, extent.name())).source();
     files.add(file);
     return file;
   }

@@ -141,7 +141,7 @@ public final class VmdkImage extends ContainerImage {
       throw new MalformedException(
           file.description(), "the delta disk does not record its parent's file name");
     }
-    BackingFiles.Backing backing = files.open(name);
+    BackingFiles.Backing backing = files.open(VmdkDescriptor.fileName(file.description(), name));
     DiskImage parent = opener.openOrClose(backing, null);
     if (parent instanceof VmdkImage vmdk
         && vmdk.descriptor != null

@@ -78,6 +78,16 @@ class ArchivesTest {
     }
     assertThatThrownBy(() -> open(many.toByteArray()))
         .hasMessageContaining("more than 16384 files");
+
+    ByteArrayOutputStream large = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(large)) {
+      for (int i = 0; i < 140; i++) {
+        ZipEntry entry = new ZipEntry("file" + i);
+        entry.setComment("c".repeat(60_000));
+        zip.putNextEntry(entry);
+      }
+    }
+    assertThatThrownBy(() -> open(large.toByteArray())).hasMessageContaining("exceeds 8 MiB");
   }
 
   /** Archives all files, sorted by name. */

@@ -213,16 +213,27 @@ class ApplianceImageTest {
     assertThatThrownBy(() -> open(archive)).isInstanceOf(MalformedException.class);
   }
 
-  /** Some programs write their default encoding, regardless of the one that they declare. */
+  @Test
+  void reportsADescriptorThatIsNotInItsDeclaredEncoding() throws IOException {
+    byte[] xml = TestAppliance.descriptor("Pr\u00FCfstand").getBytes(StandardCharsets.ISO_8859_1);
+    byte[] archive = new TestAppliance().add("box.ovf", xml).bytes();
+    assertThatThrownBy(() -> open(archive)).hasMessageContaining("encoding that it declares");
+  }
+
+  @Test
+  void reportsAManifestThatIsNotUtf8() throws IOException {
+    byte[] archive =
+        new TestAppliance()
+            .add("box.ovf", TestAppliance.descriptor("disk"))
+            .add("box.mf", "SHA1(disk)= 00".getBytes(StandardCharsets.UTF_16))
+            .add("disk", filled(7))
+            .bytes();
+    assertThatThrownBy(() -> open(archive)).hasMessageContaining("manifest is not UTF-8 text");
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, windows-1252",
-    "windows-1252, windows-1252",
-    "UTF-16, UTF-16",
-    "UTF-8, UTF-8"
-  })
-  void readsDescriptorsRegardlessOfDeclaredEncoding(String declared, String actual)
-      throws IOException {
+  @CsvSource({"windows-1252, windows-1252", "UTF-16, UTF-16", "UTF-8, UTF-8"})
+  void readsDescriptorsInTheirDeclaredEncoding(String declared, String actual) throws IOException {
     String name = "Pr\u00FCfstand";
     String xml =
         TestAppliance.descriptor(name).replace("'1.0'", "'1.0' encoding='" + declared + "'");
@@ -353,21 +364,14 @@ class ApplianceImageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "SHA1(box.mf)= da39, UTF-8",
-    "MD5 (./box.mf) = 00, UTF-16",
-    "SHA256(before.MF)=, UTF-16LE"
-  })
-  void ignoresManifestEntryForManifestItself(String selfEntry, String encoding) throws Exception {
+  @ValueSource(strings = {"SHA1(box.mf)= da39", "\uFEFFMD5 (./box.mf) = 00", "SHA256(before.MF)="})
+  void ignoresManifestEntryForManifestItself(String selfEntry) throws Exception {
     byte[] disk = filled(7);
     String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(disk));
     TestAppliance appliance =
         new TestAppliance()
             .add("box.ovf", TestAppliance.descriptor("disk"))
-            .add(
-                "box.mf",
-                (selfEntry + "\r\nSHA1(disk)= " + digest + "\r\n")
-                    .getBytes(Charset.forName(encoding)))
+            .add("box.mf", selfEntry + "\r\nSHA1(disk)= " + digest + "\r\n")
             .add("disk", disk);
     try (DiskImage image = open(appliance.bytes())) {
       assertThat(image.notes()).isEmpty();

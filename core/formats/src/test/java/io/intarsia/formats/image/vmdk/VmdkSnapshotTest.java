@@ -116,10 +116,7 @@ class VmdkSnapshotTest {
     "# made by hand|#disk descriptorfile, UTF-8",
     "version=1, UTF-8",
     "\uFEFF# Disk DescriptorFile, UTF-8",
-    "\uFEFF# Disk DescriptorFile, UTF-16LE",
-    "\uFEFF# Disk DescriptorFile, UTF-16BE",
     "# Disk DescriptorFile|encoding=\"windows-1252\", windows-1252",
-    "# Disk DescriptorFile|encoding=\"UTF-8\", windows-1252",
     "# Disk DescriptorFile|encoding=\"nonsense\", UTF-8"
   })
   void descriptorsAreRecognisedAndReadInTheirEncoding(String head, String encoding)
@@ -138,5 +135,20 @@ class VmdkSnapshotTest {
     try (DiskImage image = DiskImages.open(file, null, files)) {
       assertThat(image.disk().read(5, 1)).containsExactly(5);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-16, is UTF-16",
+    "x-UTF-16LE-BOM, is UTF-16",
+    "UTF-16LE, is UTF-16",
+    "UTF-16BE, is UTF-16",
+    "windows-1252, is not in the VMDK descriptor's encoding"
+  })
+  void descriptorsInAnotherEncodingAreReported(String encoding, String message) {
+    String text = "# Disk DescriptorFile\nencoding=\"UTF-8\"\nRW 1 VMFS \"B\u00FCro.bin\"\n";
+    MemorySource file = new MemorySource("a.vmdk", text.getBytes(Charset.forName(encoding)));
+    assertThatThrownBy(() -> DiskImages.open(file, null, BackingFiles.none("a.vmdk")))
+        .hasMessageContaining(message);
   }
 }
