@@ -266,7 +266,9 @@ class NetworkTest {
         "504 Gateway Timeout|Content-Type: text/html; proxy_read_timeout in nginx",
         "408 Request Timeout|Content-Type: text/html; client_body_timeout in nginx",
         "200 OK|Intarsia-Protocol: 99; upgrade this client",
-        "404 Not Found|Intarsia-Protocol: 1; is too old for this client",
+        "200 OK|Intarsia-Protocol: 1; upgrade the server",
+        "404 Not Found|Content-Type: text/html; upgrade the server, or check the URL",
+        "404 Not Found|Content-Type: application/json; upgrade the server, or check the URL",
       })
   void explainsResponsesFromOtherServersAndProxies(String headers, String message)
       throws Exception {

@@ -79,6 +79,9 @@ record ResponseHead(int status, Map<String, String> headers) {
       Compatibility.requireServer(protocol, address.toString());
       return;
     }
+    if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+      throw Compatibility.unknownPath(address.toString());
+    }
     if (headers.getOrDefault("content-type", "").contains("json")) {
       return;
     }

@@ -56,6 +56,12 @@ public final class Compatibility {
     }
   }
 
+  /** For status 404 without a version, which is how servers of version 1 answer a later client. */
+  public static LibraryException unknownPath(String address) {
+    return new LibraryException(
+        oldServer("the server at " + address).getMessage() + ", or check the URL (HTTP 404)");
+  }
+
   /** The version in which the server answers a request for this path, or refuses it. */
   public static int responseVersion(String path) {
     return Math.min(version(PATH.matcher(path)), VERSION);
