@@ -59,7 +59,7 @@ final class Attempts {
   }
 
   private static boolean hasStep(VersionSummary version, Predicate<PatchStep> condition) {
-    PatchStep step = version.knownStatus().patchStep();
+    PatchStep step = version.status().patchStep();
     return step != null && condition.test(step);
   }
 
@@ -93,7 +93,7 @@ final class Attempts {
   Optional<VersionSummary> rebase(ImageReference source) {
     return made(List.of())
         .filter(each -> isStep(each, PatchStep.Kind.REBASE) && contains(each, source))
-        .filter(each -> each.removed() == null || each.knownStatus().conflicts() != null)
+        .filter(each -> each.removed() == null || each.status().conflicts() != null)
         .findFirst();
   }
 
@@ -151,7 +151,7 @@ final class Attempts {
             .takeWhile(each ->
                 each.version() > current.version()
                     || state(each) != ReleaseState.RELEASED
-                    || each.knownStatus().patchStep() == null)
+                    || each.status().patchStep() == null)
             .filter(each -> state(each) == ReleaseState.WITHDRAWN)
             .toList();
     boolean isUnchanged =
@@ -168,7 +168,7 @@ final class Attempts {
   /** Whether a rebase and the changes after it lack a package that an earlier update brought. */
   private boolean leavesOut(VersionSummary earlier, VersionSummary rebased, List<String> changes)
       throws IOException {
-    PatchStep step = Objects.requireNonNull(earlier.knownStatus().patchStep());
+    PatchStep step = Objects.requireNonNull(earlier.status().patchStep());
     VersionSummary before =
         versions.get(new ImageReference(current.image(), step.from()).toString());
     if (!isStep(rebased, PatchStep.Kind.REBASE)
@@ -189,14 +189,13 @@ final class Attempts {
   Optional<VersionSummary> usersCandidate() {
     return versions.values().stream()
         .filter(each -> each.version() > current.version() && each.removed() == null)
-        .filter(
-            each -> state(each) == ReleaseState.CANDIDATE && each.knownStatus().patchStep() == null)
+        .filter(each -> state(each) == ReleaseState.CANDIDATE && each.status().patchStep() == null)
         .findFirst();
   }
 
   /** A version has the changes that it made, and may have got others from its base or by hand. */
   private Predicate<String> changesIn(VersionSummary version) throws IOException {
-    PatchStep step = version.knownStatus().patchStep();
+    PatchStep step = version.status().patchStep();
     Set<Long> made = step == null ? Set.of() : Set.copyOf(step.packages());
     Predicate<String> wasMade = change -> made.contains(hash(change));
     if (version.removed() != null) {
@@ -240,6 +239,6 @@ final class Attempts {
   }
 
   private static ReleaseState state(VersionSummary version) {
-    return version.knownStatus().state();
+    return version.status().state();
   }
 }

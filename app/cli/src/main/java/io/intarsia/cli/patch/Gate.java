@@ -27,9 +27,9 @@ record Gate(
   /** Returns why the version must be rejected, or null if it may replace the current one. */
   @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
     String objection = scan(version.reference());
-    PatchStep step = Objects.requireNonNull(version.knownStatus().patchStep());
+    PatchStep step = Objects.requireNonNull(version.status().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
-    Boot boot = version.knownStatus().boot();
+    Boot boot = version.status().boot();
     boolean hasPassed =
         step.passed().equals(tests) && boot != null && boot.result() == Boot.Result.PASSED;
     if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
@@ -74,7 +74,7 @@ record Gate(
           + (boot.result() == Boot.Result.FAILED ? "failed: " : "was inconclusive: ")
           + boot.reason();
     }
-    Boot before = current.knownStatus().boot();
+    Boot before = current.status().boot();
     if (before != null && before.knowsServices() && !boot.knowsServices()) {
       return "unlike " + current.reference() + ", it did not report the state of its services";
     }

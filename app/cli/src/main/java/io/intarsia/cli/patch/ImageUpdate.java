@@ -64,7 +64,7 @@ final class ImageUpdate {
       return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
     }
     VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
-    return rebased.knownStatus().conflicts() == null
+    return rebased.status().conflicts() == null
         ? upgrade(rebased, source)
         : Verdict.refused(rebased);
   }
@@ -81,8 +81,7 @@ final class ImageUpdate {
       attempts = new Attempts(gate, current);
     }
     if (last == null
-        || (last.version() <= current.version()
-            && last.knownStatus().state() == ReleaseState.RELEASED)
+        || (last.version() <= current.version() && last.status().state() == ReleaseState.RELEASED)
         || attempts.contains(current, last.reference())) {
       return null;
     }
@@ -196,7 +195,7 @@ final class ImageUpdate {
     if (source == null) {
       return Verdict.without(Result.CURRENT, null);
     }
-    ReleaseState state = version.knownStatus().state();
+    ReleaseState state = version.status().state();
     boolean isRefused =
         (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
     Optional<VersionSummary> refused =
@@ -230,8 +229,7 @@ final class ImageUpdate {
           summary(reference),
           "to release the candidate, run 'intarsia default " + reference + "'");
     }
-    ReleaseState expected =
-        options.retries() ? version.knownStatus().state() : ReleaseState.CANDIDATE;
+    ReleaseState expected = options.retries() ? version.status().state() : ReleaseState.CANDIDATE;
     String obstacle =
         library
             .releases()

@@ -60,6 +60,6 @@ public record PatchOutcome(
   }
 
   VersionStatus after() {
-    return to == null ? VersionStatus.NONE : to.knownStatus();
+    return to == null ? VersionStatus.NONE : to.status();
   }
 }

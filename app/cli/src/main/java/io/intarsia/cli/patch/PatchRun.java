@@ -124,7 +124,7 @@ public final class PatchRun {
 
   private Verdict decide(VersionSummary current) throws IOException {
     String image = current.image();
-    if (current.knownStatus().state() != ReleaseState.RELEASED) {
+    if (current.status().state() != ReleaseState.RELEASED) {
       return Verdict.without(
           Result.SKIPPED, "it has no released version; choose one with 'intarsia default'");
     }
@@ -154,7 +154,7 @@ public final class PatchRun {
     PatchOutcome outcome = outcomes.get(image);
     return outcome != null
         ? outcome.result().isFailure()
-        : !options.retries() && !defaultOf(image).knownStatus().problem().isEmpty();
+        : !options.retries() && !defaultOf(image).status().problem().isEmpty();
   }
 
   private Verdict followParent(VersionSummary current, List<String> ancestors) throws IOException {
@@ -166,7 +166,7 @@ public final class PatchRun {
       return Verdict.without(Result.BLOCKED, obstacle(entry));
     }
     VersionSummary base = library.show(ImageReference.parse(entry.newest())).summary();
-    return base.knownStatus().state() == ReleaseState.RELEASED
+    return base.status().state() == ReleaseState.RELEASED
         ? new ImageUpdate(gate, current, base.reference()).run()
         : Verdict.without(
             Result.BLOCKED, "its base " + base.reference() + " is not a released version");
@@ -200,7 +200,7 @@ public final class PatchRun {
     boolean hasProblem = verdict.result().isFailure() && current.reference().equals(from);
     String problem = hasProblem ? Objects.requireNonNull(verdict.reason()) : "";
     VersionStatus change = VersionStatus.of(new VersionStatus.PatchProblem(problem, null));
-    if (!library.show(from).summary().knownStatus().problem().equals(change.problem())) {
+    if (!library.show(from).summary().status().problem().equals(change.problem())) {
       library.releases().record(from, change);
     }
     if (verdict.result() == Result.CURRENT

@@ -14,7 +14,7 @@ record Verdict(
 
   /** For an update that was rejected or withdrawn, in this run or an earlier one. */
   static Verdict refused(VersionSummary version) {
-    VersionStatus status = version.knownStatus();
+    VersionStatus status = version.status();
     return status.state() == ReleaseState.REJECTED
         ? new Verdict(
             PatchOutcome.Result.REJECTED,

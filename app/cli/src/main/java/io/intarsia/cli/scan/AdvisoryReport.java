@@ -129,7 +129,7 @@ public final class AdvisoryReport {
       VersionSummary version = versions.get(i);
       boolean isComplete = hasAllFeeds && !incomplete.contains(version.reference());
       summary.add(version.reference(), counts(i, isComplete));
-      if (version.isDefault() || version.knownStatus().state().wasNeverReleased()) {
+      if (version.isDefault() || version.status().state().wasNeverReleased()) {
         summary.add(outcome(i, isComplete));
       }
     }

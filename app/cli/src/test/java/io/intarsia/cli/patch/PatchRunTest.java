@@ -133,7 +133,7 @@ class PatchRunTest {
   }
 
   private VersionStatus status(String version) throws IOException {
-    return library.show(ImageReference.parse(version)).summary().knownStatus();
+    return library.show(ImageReference.parse(version)).summary().status();
   }
 
   @Test
@@ -337,7 +337,7 @@ class PatchRunTest {
     checkReleases();
     List<VersionSummary> releases =
         library.versions(image).stream()
-            .filter(each -> each.knownStatus().state() == ReleaseState.RELEASED)
+            .filter(each -> each.status().state() == ReleaseState.RELEASED)
             .toList();
     if (releases.size() > 1) {
       withdrawn.add(world.read(defaultOf(image)));

@@ -77,8 +77,8 @@ public final class DefaultCommand extends LibraryCommand {
   }
 
   private static boolean isPatchRelease(VersionSummary version) {
-    return version.knownStatus().state() == ReleaseState.RELEASED
-        && version.knownStatus().patchStep() != null;
+    return version.status().state() == ReleaseState.RELEASED
+        && version.status().patchStep() != null;
   }
 
   @Override
@@ -98,7 +98,7 @@ public final class DefaultCommand extends LibraryCommand {
     }
     before.stream()
         .filter(each -> each.version() == number)
-        .flatMap(each -> StatusReport.objection(each.knownStatus()).stream())
+        .flatMap(each -> StatusReport.objection(each.status()).stream())
         .forEach(objection ->
             program.note(name + "@" + number + " is now the default, although it " + objection));
     if (before.stream().anyMatch(each -> each.version() > number && isPatchRelease(each))) {

@@ -20,11 +20,8 @@ public final class StatusReport {
 
   private StatusReport() {}
 
-  /** Adds the key {@code status}, unless an older server has sent none. */
-  static void json(JsonOutput json, @Nullable VersionStatus status) {
-    if (status == null) {
-      return;
-    }
+  /** Adds the key {@code status}. */
+  static void json(JsonOutput json, VersionStatus status) {
     json.object("status")
         .put("state", status.state().word())
         .put("reason", orNull(status.reason()));
@@ -87,10 +84,7 @@ public final class StatusReport {
         Map.entry("unknown", fixable.unknown()));
   }
 
-  static void text(TextOutput text, int width, @Nullable VersionStatus status) throws IOException {
-    if (status == null) {
-      return;
-    }
+  static void text(TextOutput text, int width, VersionStatus status) throws IOException {
     String state =
         status.state().word() + (status.reason().isEmpty() ? "" : ": " + status.reason());
     text.pair(

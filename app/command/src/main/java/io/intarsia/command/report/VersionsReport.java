@@ -50,9 +50,9 @@ public final class VersionsReport {
         .right("DATA", each -> Sizes.text(each.dataBytes()))
         .right("NEW", each -> Sizes.text(each.newBytes()))
         .right("STORED", each -> Sizes.text(each.storedBytes()))
-        .leftIfAny("STATE", each -> StatusReport.state(each.knownStatus()), versions)
-        .leftIfAny("SCAN", each -> scan(each.knownStatus().scan()), versions)
-        .leftIfAny("BOOT", each -> boot(each.knownStatus().boot()), versions)
+        .leftIfAny("STATE", each -> StatusReport.state(each.status()), versions)
+        .leftIfAny("SCAN", each -> scan(each.status().scan()), versions)
+        .leftIfAny("BOOT", each -> boot(each.status().boot()), versions)
         .left("DERIVED FROM", VersionSummary::derivedFrom)
         .left("MESSAGE", VersionsReport::remark)
         .print(text, versions);

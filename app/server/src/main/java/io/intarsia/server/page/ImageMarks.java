@@ -97,7 +97,7 @@ public record ImageMarks(
   public static List<Mark> ofVersion(VersionSummary version) {
     return BackupDescription.isBackup(version.message())
         ? List.of()
-        : new VersionMarks(version.reference(), version.knownStatus(), version.isDefault()).all();
+        : new VersionMarks(version.reference(), version.status(), version.isDefault()).all();
   }
 
   /** The marks of an image's newest version, if that is not the default. */

@@ -90,7 +90,7 @@ public record VersionChanges(ImageReference since, ImageReference version, Strin
     return all.reversed().stream()
         .dropWhile(each -> each.version() != version.version())
         .skip(1)
-        .filter(each -> each.knownStatus().state() == ReleaseState.RELEASED)
+        .filter(each -> each.status().state() == ReleaseState.RELEASED)
         .findFirst()
         .map(VersionSummary::reference)
         .orElseGet(() -> base(version));

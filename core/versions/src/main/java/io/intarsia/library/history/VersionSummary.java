@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param author the user who checked it in, or null if unknown
  * @param removed the time of removal in RFC 3339 format, or null if it has not been removed
  * @param isProtected whether it is exempt from retention and cannot be removed
- * @param status null if an older server sent the summary
  */
 public record VersionSummary(
     String image,
@@ -32,12 +31,7 @@ public record VersionSummary(
     @Nullable String author,
     @Nullable String removed,
     boolean isProtected,
-    @Nullable VersionStatus status) {
-
-  /** The status, which is empty if the server sent none. */
-  public VersionStatus knownStatus() {
-    return status == null ? VersionStatus.NONE : status;
-  }
+    VersionStatus status) {
 
   public ImageReference reference() {
     return new ImageReference(image, version);

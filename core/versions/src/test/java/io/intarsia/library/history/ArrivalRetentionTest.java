@@ -2,6 +2,7 @@ package io.intarsia.library.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.VersionStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,22 @@ class ArrivalRetentionTest {
     String time = created + "T02:00:00Z";
     versions.add(
         new VersionSummary(
-            "vm", number, "", time, null, null, 0, 0, 0, 0, false, 0, null, null, false, null));
+            "vm",
+            number,
+            "",
+            time,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            false,
+            0,
+            null,
+            null,
+            false,
+            VersionStatus.NONE));
     log.add(new LogEntry(0, arrived + "T03:00:00Z", null, "checkin", "vm", (long) number, null));
   }
 

@@ -2,6 +2,7 @@ package io.intarsia.backup.offsite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.history.VersionSummary;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,22 @@ class OffsiteImageTest {
   private static VersionSummary version(int number, int day) {
     String created = "2031-05-0" + day + "T02:00:00Z";
     return new VersionSummary(
-        "web", number, "id", created, null, null, 0, 0, 0, 0, false, 0, null, null, false, null);
+        "web",
+        number,
+        "id",
+        created,
+        null,
+        null,
+        0,
+        0,
+        0,
+        0,
+        false,
+        0,
+        null,
+        null,
+        false,
+        VersionStatus.NONE);
   }
 
   @Test

@@ -71,7 +71,7 @@ public final class DerivedImages {
   }
 
   private void addCandidate(ImageReference version) throws IOException {
-    VersionStatus status = library.show(version).summary().knownStatus();
+    VersionStatus status = library.show(version).summary().status();
     if (status.state() == ReleaseState.CANDIDATE && status.conflicts() == null) {
       candidates.put(version.name(), version);
     }
@@ -88,7 +88,7 @@ public final class DerivedImages {
     }
     try {
       ImageReference newest = ImageReference.parse(image.newest());
-      if (library.show(newest).summary().knownStatus().state() != ReleaseState.RELEASED) {
+      if (library.show(newest).summary().status().state() != ReleaseState.RELEASED) {
         return new Outcome(version.toString(), null, newest + " has not been released");
       }
       newest = candidates.getOrDefault(newest.name(), newest);

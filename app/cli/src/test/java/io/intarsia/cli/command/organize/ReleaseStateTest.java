@@ -146,7 +146,7 @@ class ReleaseStateTest {
         library
             .releases()
             .record(web, VersionStatus.of(new VersionStatus.Scan(isComplete, 0, nothing, null)));
-        assertThat(library.show(web).summary().knownStatus().signed(_ -> null).scan())
+        assertThat(library.show(web).summary().status().signed(_ -> null).scan())
             .isEqualTo(
                 new VersionStatus.Scan(
                     isComplete, isComplete ? 0 : 3, isComplete ? nothing : found, null));
