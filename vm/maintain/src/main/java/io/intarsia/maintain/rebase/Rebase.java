@@ -89,7 +89,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
       MergePlan plan = plan(trees, packageFiles, generated, texts, request, progress);
       progress.end();
       Outcome outcome =
-          request.dryRun() && !MountedImage.canRunInside()
+          request.dryRun() && !(MountedImage.canRunInside() && areTrusted(mergeBase, ours, theirs))
               ? estimate(ours, packages, progress)
               : apply(trees, plan, generated, packages, request, next, progress);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
@@ -146,13 +146,22 @@ public record Rebase(LibraryServices library, LiveImages images) {
     return request.dryRun() ? plan : new ConflictCommand(command, trees).resolve(plan);
   }
 
+  private boolean areTrusted(ImageReference... inputs) throws IOException {
+    for (ImageReference input : inputs) {
+      if (library.distrust(input) != null) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static Outcome estimate(ImageReference ours, PackageUpgrade packages, Progress progress) {
     List<PackageChange> changes = packages.estimatedChanges();
     if (!changes.isEmpty()) {
       progress.note(
           ours
               + ": dependencies were not checked, so the rebase may still be refused; repeat the dry"
-              + " run with sudo to check them");
+              + " run with sudo to check them, if all three versions are trusted");
     }
     return new Outcome(null, changes, null);
   }

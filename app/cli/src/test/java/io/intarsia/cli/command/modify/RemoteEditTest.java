@@ -151,8 +151,7 @@ class RemoteEditTest {
             "edit web -- touch new",
             "edit web --grow 100MiB",
             "put vm:/copy " + sha256,
-            "rebase app --onto base",
-            "rebase app --onto base --dry-run")) {
+            "rebase app --onto base")) {
       Run refused = store.runOnHost(command);
       assertThat(refused.status()).as(command).isEqualTo(1);
       assertThat(refused.err()).contains("untrusted, because it comes from the user builder");
