@@ -265,6 +265,7 @@ interop_part mounts 'Directory*' 'Live*' 'Nbd*' MountTest
 interop_part edits EditTest RebaseTest PatchTest GrowTest BootMenuTest
 interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessTest LayersTest VagrantBoxTest
 interop_part other '*'
+part interop/vm-backend tools 'program tests:interop' "program junit interop 'interop/modify/.*Test' -Dintarsia.backend=vm"
 
 for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b ad445ae0; do
   part earlier/$commit "commit:$commit tools procps:pgrep" 'program interop/earlier' "program interop/earlier/clients.sh $commit"

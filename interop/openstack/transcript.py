@@ -50,6 +50,7 @@ class Transcript:
         return re.findall(r'(?ms)^```(sh|console)\n(.*?)^```', text)
 
     def normalized(self, output: str) -> str:
+        output = re.sub(r'(?m)^intarsia: opening .*\n', '', output)  # the back end depends on the host
         for pattern, replacement in self.masks.items():
             output = pattern.sub(replacement, output)
         return ''.join(word + ' ' for word in output.split())

@@ -6,6 +6,7 @@
   <name>Intarsia: maintain</name>
   <description>Changes images without booting them: edit, rebase, deploy</description>
   <dependencies>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-boot</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-fuse</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-packages</artifactId></dependency>
   </dependencies>

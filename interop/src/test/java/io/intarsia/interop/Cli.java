@@ -44,10 +44,15 @@ public final class Cli {
   private static final long DUMP_SECONDS = 10;
   private static final Path NATIVE = NativeLibraries.unpack();
 
-  private final Path store;
+  /** With {@code -Dintarsia.backend=vm}, every test that opens a system does so in the VM. */
+  public static final @Nullable String BACKEND = System.getProperty("intarsia.backend");
 
-  private Cli(Path store) {
+  private final Path store;
+  private final @Nullable String backend;
+
+  private Cli(Path store, @Nullable String backend) {
     this.store = store;
+    this.backend = backend;
   }
 
   /** The exit status and output of a command. */
@@ -55,12 +60,12 @@ public final class Cli {
 
   /** The command line on a store that may or may not exist. */
   public static Cli at(Path store) {
-    return new Cli(store);
+    return new Cli(store, BACKEND);
   }
 
   /** The command line on a store that it creates. */
   public static Cli create(Path store) {
-    Cli cli = new Cli(store);
+    Cli cli = new Cli(store, BACKEND);
     cli.good("init");
     return cli;
   }
@@ -85,7 +90,27 @@ public final class Cli {
     for (Object arg : args) {
       words.add(arg.toString());
     }
+    int command = 2;
+    while (command < words.size() - 1 && words.get(command).startsWith("-")) {
+      command++;
+    }
+    if (backend != null && opensSystem(words.subList(command, words.size()))) {
+      words.add(command + 1, "--backend=" + backend);
+    }
     return words;
+  }
+
+  private static boolean opensSystem(List<String> command) {
+    return !command.isEmpty()
+        && (List.of("edit", "put", "rebase", "patch").contains(command.getFirst())
+            || (command.getFirst().equals("mount") && command.contains("--rw")));
+  }
+
+  /**
+   * The same, but with this back end, {@code vm} or {@code host}; null leaves it to the program.
+   */
+  public Cli withBackend(@Nullable String name) {
+    return new Cli(store, name);
   }
 
   /** Runs a command that must fail with status 1 and one error line that contains the text. */
@@ -100,7 +125,8 @@ public final class Cli {
 
   private void refused(int status, String words, Object... args) {
     Outcome outcome = run(args);
-    List<String> lines = outcome.err.lines().filter(line -> line.startsWith("intarsia: ")).toList();
+    List<String> lines =
+        outcome.err.lines().filter(line -> line.matches("intarsia: (?!opening ).*")).toList();
     if (outcome.status != status || lines.size() != 1 || !lines.getFirst().contains(words)) {
       throw new AssertionError(
           List.of(args)

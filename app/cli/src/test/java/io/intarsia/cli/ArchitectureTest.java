@@ -86,7 +86,7 @@ class ArchitectureTest {
     "fuse, bytes formats store catalog packages library live",
     "pictures, ''",
     "directory, bytes sqlite formats store catalog packages library live fuse",
-    "maintain, bytes formats store catalog packages library live fuse",
+    "maintain, bytes formats store catalog packages library live nbd boot fuse",
     "text, bytes formats store catalog packages library",
     "remote, bytes formats store catalog packages library live",
     "command, bytes formats store catalog packages library live pictures remote",

@@ -117,7 +117,9 @@ public final class Transcript {
       if (command.contains("intarsia umount ")) {
         awaitMountProcess(withActualPaths(command.substring(command.lastIndexOf(' ') + 1)));
       }
-      printed.append(command).append('\n').append(withShownPaths(run.text() + run.err()));
+      // The back end that opens an image depends on the host.
+      String output = (run.text() + run.err()).replaceAll("(?m)^intarsia: opening .*\n", "");
+      printed.append(command).append('\n').append(withShownPaths(output));
       if (SHOW_STATUS.equals(commands.peek())) {
         printed.append(commands.remove()).append('\n').append(run.status()).append('\n');
       } else {

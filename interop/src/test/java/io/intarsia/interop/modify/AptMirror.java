@@ -40,6 +40,11 @@ final class AptMirror implements AutoCloseable {
     publish("dpkg", "1"); // shows the native architecture
   }
 
+  /** For {@code --allow-address}. */
+  String address() {
+    return "127.0.0.1:" + server.getAddress().getPort();
+  }
+
   /** Adds a package whose file {@code /opt/NAME} contains its version. */
   void publish(String name, String version, String... fields) {
     publishWith("", name, version, fields);

@@ -245,7 +245,9 @@ class EditTest {
     checkInShellImage("confined");
     List<String> confined =
         List.of("setpriv", "--bounding-set=-sys_admin", "--inh-caps=-sys_admin");
-    assertThat(Cli.end(cli.start(confined, "edit", "confined", "--", "true")).err())
+    assertThat(
+            Cli.end(cli.withBackend("host").start(confined, "edit", "confined", "--", "true"))
+                .err())
         .contains("needs to mount", "CAP_SYS_ADMIN");
   }
 
@@ -286,11 +288,11 @@ class EditTest {
   }
 
   @Test
-  void blocksWritesThroughSymlinkToHost() throws IOException {
+  void keepsTheHostReadOnlyForRoot() throws IOException {
     checkInShellImage("links");
     // Not in the source tree: that may lie in /tmp, where commands may write.
     Path host = Files.createTempFile(Path.of("/run"), "host", "");
-    String script = "ln -s " + host + " etc/link; echo changed > etc/link";
+    String script = "echo changed > " + host;
     cli.refused("status", "edit", "links", "--", "sh", "-c", script);
     assertThat(host).isEmptyFile();
     Files.delete(host);

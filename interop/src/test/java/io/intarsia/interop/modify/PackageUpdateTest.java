@@ -4,17 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.boot.network.AllowedAddress;
+import io.intarsia.boot.network.NetworkAccess;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.backend.BackendKind;
+import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
@@ -22,6 +26,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -135,7 +141,7 @@ class PackageUpdateTest {
     cli.good("checkin", mirror.disk("web", "", common, "tools_1"), "web", "--derived-from", "base");
     update("base", true);
 
-    cli.good("rebase", "web", "--onto", "base", "--online");
+    cli.good("rebase", "web", "--onto", "base", "--online", "--allow-address", mirror.address());
     assertThat(AptMirror.installed(cli, "web"))
         .containsExactly(
             "libdemo 2", "linux-image-6.1.0-2-amd64 2", "linux-image-amd64 2", "tools 2");
@@ -176,9 +182,9 @@ class PackageUpdateTest {
     checkIn("", "");
     cli.good("checkin", mirror.disk("other", "rm usr/bin/apt-get"), "other");
     cli.good("checkin", Files.write(directory.resolve("data"), new byte[1 << 20]), "data");
-    try (Library library = Libraries.open(cli.store());
+    try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library)) {
-      PackageUpdate update = new PackageUpdate((LibraryServices) library, images);
+      PackageUpdate update = new PackageUpdate(systems(library, images));
       assertThat(update.unsupported(ImageReference.parse("base"))).isEmpty();
       assertThat(update.unsupported(ImageReference.parse("other")).orElseThrow()).contains("apt");
       assertThat(update.unsupported(ImageReference.parse("data")))
@@ -225,14 +231,22 @@ class PackageUpdateTest {
     cli.good("checkin", mirror.disk("base", script, packages), "base");
   }
 
+  private Systems systems(LibraryServices library, LiveImages images) {
+    BackendKind kind = "vm".equals(Cli.BACKEND) ? BackendKind.VM : null;
+    NetworkAccess network = NetworkAccess.of(List.of(AllowedAddress.parse(mirror.address())));
+    Path temporary = directory.resolve("temporary");
+    return new Systems(
+        library, images, new BackendOptions(kind, network, Map.of(), temporary, _ -> {}, _ -> {}));
+  }
+
   private UpdateResult update(String image, boolean proceeds) throws IOException {
     Path temporary = Files.createDirectories(directory.resolve("temporary"));
     UpdateRequest request =
         new UpdateRequest(
-            _ -> proceeds, _ -> new CommitRequest(null, "update", null, false), temporary, timeout);
-    try (Library library = Libraries.open(cli.store());
+            _ -> proceeds, _ -> new CommitRequest(null, "update", null, false), timeout);
+    try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library)) {
-      return new PackageUpdate((LibraryServices) library, images)
+      return new PackageUpdate(systems(library, images))
           .run(ImageReference.parse(image), request, Progress.none());
     } finally {
       assertThat(temporary).isEmptyDirectory();

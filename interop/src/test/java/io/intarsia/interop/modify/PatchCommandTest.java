@@ -48,9 +48,10 @@ class PatchCommandTest {
   }
 
   private JsonNode patch(int status, String options, String... results) {
-    Cli.Outcome outcome =
-        cli.run(
-            (Object[]) ("--json patch --advisories " + advisories + " " + options).split(" ", -1));
+    String words =
+        "--json patch --advisories %s --allow-address %s %s"
+            .formatted(advisories, mirror.address(), options);
+    Cli.Outcome outcome = cli.run((Object[]) words.split(" ", -1));
     JsonNode outcomes = JsonMapper.shared().readTree(outcome.out());
     assertThat(outcomes.valueStream().map(each -> each.get("result").asString()))
         .as("%s%n%s", outcomes, outcome.err())
@@ -91,7 +92,15 @@ class PatchCommandTest {
     assertThat(cli.json("versions", "web")).hasSize(2);
 
     assertThat(cli.run("default", "base@1").err()).contains("hold any package");
-    assertThat(cli.run("patch", "base", "--advisories", advisories).out())
+    assertThat(
+            cli.run(
+                    "patch",
+                    "base",
+                    "--advisories",
+                    advisories,
+                    "--allow-address",
+                    mirror.address())
+                .out())
         .asString()
         .contains("--retry")
         .doesNotContain("->");

@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
@@ -250,6 +251,13 @@ public final class LiveImages implements LiveService {
       }
       mark.write(trust);
     }
+  }
+
+  /** Lets a user that has a live image open write what it has cached, whoever asks for a commit. */
+  public void beforeEachCommit(String name, IoAction action) throws IOException {
+    OpenImage image = enter(records().find(name));
+    image.beforeEachCommit(action);
+    image.leave();
   }
 
   /** Why the caller does not trust the content of a live image, as a clause; null if they do. */

@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
@@ -29,6 +30,7 @@ final class OpenImage {
   private volatile boolean hasOldWrites;
   private volatile LiveRecord live;
   private volatile boolean isClosed;
+  private volatile IoAction beforeCommit = () -> {};
   private int users = 1;
   private int automaticCommits;
   private boolean isAnnounced;
@@ -224,6 +226,10 @@ final class OpenImage {
     return isClosed;
   }
 
+  void beforeEachCommit(IoAction action) {
+    beforeCommit = action;
+  }
+
   /** Begins a commit, waiting for any that is in progress. */
   SealedImage seal(DiskGroups.Snapshot snapshot) throws IOException {
     if (!enter()) {
@@ -231,6 +237,7 @@ final class OpenImage {
     }
     committing.acquireUninterruptibly();
     try {
+      beforeCommit.run();
       live = withCurrentName(live);
       return new Sealed(live, snapshot.take(disk, live));
     } catch (IOException | RuntimeException e) {

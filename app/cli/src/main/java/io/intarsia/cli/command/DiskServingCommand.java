@@ -1,15 +1,42 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.backend.BackendKind;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** A command whose process will serve a disk that the kernel mounts. */
+/** A command that opens systems. Its process may serve a disk that the kernel mounts. */
 public abstract class DiskServingCommand extends LibraryCommand {
+  private final Argument<BackendKind> backend = option(BackendArguments.backend());
+  private @Nullable Argument<List<String>> variables;
+  private @Nullable Argument<List<AllowedAddress>> addresses;
+
   protected DiskServingCommand(Intarsia program, String... description) {
     super(program, description);
+  }
+
+  /** Adds the options of a command that runs an image's programs. */
+  protected final void runsPrograms() {
+    variables = options(BackendArguments.variables());
+    addresses = options(BackendArguments.addresses());
+  }
+
+  protected final Systems systems(LibraryServices library, LiveImages images) {
+    return BackendArguments.systems(
+        program,
+        library,
+        images,
+        backend.orNull(),
+        variables == null ? List.of() : variables.get(),
+        addresses == null ? List.of() : addresses.get());
   }
 
   @Override

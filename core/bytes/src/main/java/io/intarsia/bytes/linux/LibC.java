@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public enum LibC {
   ABS,
   CHMOD,
-  CHROOT,
   CLOSE,
   DUP,
   DUP2,
@@ -66,6 +65,7 @@ public enum LibC {
   SYNCFS,
   SYNC_FILE_RANGE,
   SYSCALL,
+  TEE,
   UMOUNT2,
   UNLINKAT,
   UNSHARE,

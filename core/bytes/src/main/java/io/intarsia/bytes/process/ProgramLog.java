@@ -16,7 +16,7 @@ final class ProgramLog {
           """
           intarsia intarsia-freeze intarsia-guard intarsia-reaper intarsia-socket java
           sh env setsid flock unshare chroot id stat stty sync scp ssh ssh-keygen ssh-keyscan openssl
-          mount umount fusermount3 fuse2fs fsfreeze losetup partx sfdisk lsblk findmnt lvm
+          mount umount fusermount3 fsfreeze losetup partx sfdisk lsblk findmnt lvm
           e2fsck resize2fs xfs_growfs btrfs ntfs-3g ntfsresize setfiles setpriv rm xargs grype trivy
           qemu-system-x86_64 qemu-system-aarch64 qemu-kvm qemu-nbd virtiofsd swtpm
           qemu-img bitmap convert create info resize

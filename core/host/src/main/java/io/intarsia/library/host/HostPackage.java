@@ -16,7 +16,16 @@ public enum HostPackage {
   SSH("the OpenSSH client", "openssh-client", "openssh-clients"),
   IPROUTE("iproute2", "iproute2", "iproute"),
   SFDISK("sfdisk", "fdisk", "util-linux"),
-  FUSE2FS("fuse2fs", "fuse2fs", "e2fsprogs"),
+  KERNEL(
+      "a Linux kernel with its modules",
+      System.getProperty("os.arch", "").equals("aarch64")
+          ? "linux-image-cloud-arm64"
+          : "linux-image-cloud-amd64",
+      "kernel-core"),
+  BUSYBOX("BusyBox", "busybox-static", "busybox"),
+  KMOD("kmod"),
+  PYTHON("python3"),
+  POLICYCOREUTILS("policycoreutils"),
   NTFSRESIZE("ntfsresize", "ntfs-3g", "ntfsprogs"),
   NTFS_3G("ntfs-3g"),
   BTRFS("btrfs-progs"),
@@ -74,7 +83,7 @@ public enum HostPackage {
           };
       case RHEL ->
           switch (this) {
-            case NTFSRESIZE, NTFS_3G, BTRFS, RCLONE -> install(redHat) + " from EPEL";
+            case NTFSRESIZE, NTFS_3G, BTRFS, BUSYBOX, RCLONE -> install(redHat) + " from EPEL";
             case QEMU_USER -> "install " + generic + ", which this distribution does not package";
             case QEMU_ARM ->
                 install(redHat) + " on an arm64 host; this distribution does not emulate arm64";

@@ -13,7 +13,7 @@ record Connection(GuestSetup setup, ControlServer control) {
     Session session = setup.session();
     RunRequest request = setup.request();
     // A shell can be opened again after a reboot, but a command or script cannot be resumed.
-    boolean interactive = request.command() == null && SerialTerminal.isInputATerminal();
+    boolean interactive = request.command() == null && TerminalModes.isInputATerminal();
     if (!interactive) {
       session.forbidReboots();
     }

@@ -68,7 +68,7 @@ record GuestSetup(
         throw new ConnectionLostException();
       }
       String late = "cloud-init did not finish " + deadline;
-      if (request.detach() || request.command() != null || !SerialTerminal.isInputATerminal()) {
+      if (request.detach() || request.command() != null || !TerminalModes.isInputATerminal()) {
         throw new LibraryException(late);
       }
       notes.accept(late); // a shell lets the user find out why

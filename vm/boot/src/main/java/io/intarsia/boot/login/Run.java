@@ -159,7 +159,7 @@ public final class Run {
         && (request.command() != null
             || request.detach()
             || !request.shares().isEmpty()
-            || !SerialTerminal.isInputATerminal());
+            || !TerminalModes.isInputATerminal());
   }
 
   private int boot(Detacher detacher) throws IOException {

@@ -2,17 +2,14 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Console;
 import io.intarsia.boot.qemu.Qemu;
-import io.intarsia.bytes.process.Programs;
+import java.io.Closeable;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Connects this process's terminal to a guest's serial console. */
@@ -44,9 +41,7 @@ final class SerialTerminal {
    */
   static void attach(Qemu qemu, String explanation, BooleanSupplier stop) throws IOException {
     SerialTerminal terminal = new SerialTerminal(qemu.console(), explanation);
-    String settings = stty("-g");
-    try {
-      stty("raw", "-echo", "opost");
+    try (Closeable _ = TerminalModes.set("raw", "-echo", "opost")) {
       Thread input = Thread.ofPlatform().daemon().start(terminal::forwardInput);
       boolean running = true;
       while (running && input.isAlive() && !stop.getAsBoolean()) {
@@ -55,15 +50,8 @@ final class SerialTerminal {
       }
     } finally {
       qemu.console().copyTo(null);
-      if (!settings.isEmpty()) {
-        stty(settings);
-      }
     }
     terminal.show("\n");
-  }
-
-  static boolean isInputATerminal() throws IOException {
-    return !stty("-g").isEmpty();
   }
 
   /** Until the first key, control sequences are dropped: firmware resets the terminal with them. */
@@ -96,19 +84,5 @@ final class SerialTerminal {
     } catch (IOException e) {
       // The VM or the terminal is gone.
     }
-  }
-
-  /** Returns the output, which is empty if standard input is not a terminal. */
-  private static String stty(String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of("stty"));
-    command.addAll(List.of(arguments));
-    Process stty =
-        Programs.start(
-            new ProcessBuilder(command)
-                .redirectInput(Redirect.INHERIT)
-                .redirectError(Redirect.DISCARD));
-    String output = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    stty.onExit().join();
-    return output.strip();
   }
 }

@@ -8,6 +8,7 @@ import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +99,11 @@ public final class NetworkNamespace implements GuestNetwork {
         DebugLog.event("cannot listen on {}, as without IPv6: {}", service, e);
       }
     });
+  }
+
+  /** The file through which other processes enter the namespace. */
+  public Path file() {
+    return tap.namespace();
   }
 
   /** The words that make a command run in the namespace. They need the host's {@code /proc}. */

@@ -1,15 +1,28 @@
 package io.intarsia.boot.qemu;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Closes resources in reverse order, all of them, even in an interrupted thread. */
-final class Cleanup implements AutoCloseable {
+public final class Cleanup implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-  <T extends AutoCloseable> T add(T resource) {
+  /** Opens something that takes over the resources, or closes them if that fails. */
+  public static <T> T orClose(IoFunction<Cleanup, T> opening) throws IOException {
+    Cleanup cleanup = new Cleanup();
+    try {
+      return opening.apply(cleanup);
+    } catch (IOException | RuntimeException e) {
+      try (cleanup) {
+        throw e;
+      }
+    }
+  }
+
+  public <T extends AutoCloseable> T add(T resource) {
     resources.push(resource);
     return resource;
   }

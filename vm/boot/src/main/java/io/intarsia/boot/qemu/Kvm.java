@@ -1,5 +1,7 @@
 package io.intarsia.boot.qemu;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.intarsia.boot.machine.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +66,14 @@ public final class Kvm {
       notes.accept(REFUSED.cause() + ", so it uses slow emulation; " + REFUSED.remedy());
     } else if (obstacle.equals(DENIED)) {
       notes.accept(DENIED.cause() + ", so QEMU uses slow emulation; " + DENIED.remedy());
+    }
+  }
+
+  /** Warns if KVM seemed usable, but a QEMU process that has started its guest does not use it. */
+  public static void warnIfRefused(long qemu, Consumer<String> notes) throws IOException {
+    if (obstacle() == null
+        && !Files.readString(Path.of("/proc/" + qemu + "/maps"), ISO_8859_1).contains("kvm-vcpu")) {
+      warnOfEmulation(notes);
     }
   }
 

@@ -120,10 +120,7 @@ public final class Qemu implements AutoCloseable {
     if (machine.firmware() != Machine.Firmware.BIOS) {
       Ovmf.find(machine).writeVariables(machine, scratch, notes);
     }
-    // In its own session, QEMU gets no signals from the terminal, which a detached VM outlives.
-    List<String> command = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "KILL"));
-    command.addAll(BlockedSignals.prefix());
-    command.addAll(QemuCommand.of(launch));
+    List<String> command = supervised(QemuCommand.of(launch));
     command.addAll(options);
     Process process =
         Programs.start(scratch.program(command).redirectError(scratch.resolve(ERROR_LOG).toFile()));
@@ -141,6 +138,17 @@ public final class Qemu implements AutoCloseable {
       qemu.close();
       throw e;
     }
+  }
+
+  /**
+   * Prefixes QEMU's command, so that it is killed when the thread that started it ends. In its own
+   * session, it gets no signals from the terminal, which a detached VM outlives.
+   */
+  public static List<String> supervised(List<String> qemu) throws IOException {
+    List<String> command = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "KILL"));
+    command.addAll(BlockedSignals.prefix());
+    command.addAll(qemu);
+    return command;
   }
 
   private SocketChannel connect(String name) throws IOException {

@@ -18,6 +18,8 @@ import java.util.Map;
  * qemu-kvm.spec).
  */
 public final class QemuCommand {
+  public static final String SANDBOX = "on,obsolete=deny,elevateprivileges=deny,spawn=deny";
+
   static final String DISKS = "disks.sock";
   static final String SERIAL = "serial.sock";
   static final String AGENT = "agent.sock";
@@ -57,20 +59,25 @@ public final class QemuCommand {
     boolean kvm = options.usesKvm(machine);
     add(new Emulator(machine.architecture()).program());
     add("-nodefaults", "-no-user-config", "-display", "none", "-S", "-no-shutdown");
-    add("-qmp", "stdio", "-sandbox", "on,obsolete=deny,elevateprivileges=deny,spawn=deny");
+    add("-qmp", "stdio", "-sandbox", SANDBOX);
     boolean arm = machine.architecture() == Architecture.ARM64;
     // With graphics=off, SeaBIOS copies its messages and the boot loader's to the serial port.
     add(
         "-machine",
         arm ? "virt,gic-version=max" : (machine.q35() ? "q35" : "pc") + ",graphics=off");
-    if (kvm) {
-      add("-accel", "kvm"); // QEMU falls back to the next accelerator
-    }
-    // Five-level paging and the standard cipher for pointer authentication are slow to emulate.
-    add("-accel", "tcg", "-cpu", kvm ? "max" : arm ? "max,pauth-impdef=on" : "max,la57=off");
+    arguments.addAll(processor(machine.architecture(), kvm));
     Integer cpus = options.cpus();
     add("-smp", Integer.toString(cpus != null ? cpus : kvm ? 2 : 1));
     add("-m", (options.memoryBytes() >> 20) + "M");
+  }
+
+  /** The options for the accelerator and the CPU model. If KVM fails, QEMU emulates. */
+  public static List<String> processor(Architecture architecture, boolean kvm) {
+    // Five-level paging and the standard cipher for pointer authentication are slow to emulate.
+    String emulated = architecture == Architecture.ARM64 ? "max,pauth-impdef=on" : "max,la57=off";
+    return kvm
+        ? List.of("-accel", "kvm", "-accel", "tcg", "-cpu", "max")
+        : List.of("-accel", "tcg", "-cpu", emulated);
   }
 
   private void firmware() throws IOException {

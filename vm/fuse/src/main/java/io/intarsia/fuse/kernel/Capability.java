@@ -9,7 +9,10 @@ public enum Capability {
   EXPORT_SUPPORT(1 << 4),
 
   /** Clears setuid bits and capabilities on change, which saves a request per write. */
-  HANDLE_KILLPRIV(1 << 28);
+  HANDLE_KILLPRIV(1 << 28),
+
+  /** A link's target never changes, so the kernel may keep it. */
+  CACHE_SYMLINKS(1 << 23);
 
   final int flags;
 

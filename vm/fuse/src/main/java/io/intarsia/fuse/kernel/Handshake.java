@@ -17,7 +17,6 @@ final class Handshake {
   private static final int ASYNC_DIRECT_IO = 1 << 15;
   private static final int PARALLEL_DIROPS = 1 << 18;
   private static final int MAX_PAGES = 1 << 22;
-  private static final int CACHE_SYMLINKS = 1 << 23;
 
   private static final int WANTED =
       ASYNC_READ
@@ -27,8 +26,7 @@ final class Handshake {
           | READDIRPLUS_AUTO
           | ASYNC_DIRECT_IO
           | PARALLEL_DIROPS
-          | MAX_PAGES
-          | CACHE_SYMLINKS;
+          | MAX_PAGES;
 
   /** Requests in the background (read-ahead, asynchronous I/O) that the kernel sends at once. */
   private static final int MAX_BACKGROUND = 64;

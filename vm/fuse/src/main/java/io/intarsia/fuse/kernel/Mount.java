@@ -156,7 +156,7 @@ public final class Mount implements AutoCloseable {
       return directory;
     });
     if (MountHolder.find(mount.source(), other -> other.device().equals(mount.device())) == null) {
-      ServerProcess.awaitExit(directory);
+      ServerProcess.awaitExit(directory, Duration.ofMinutes(1));
     }
   }
 

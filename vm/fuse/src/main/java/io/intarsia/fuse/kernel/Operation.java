@@ -32,6 +32,7 @@ public enum Operation {
   ACCESS(34),
   CREATE(35),
   DESTROY(38),
+  IOCTL(39),
   BATCH_FORGET(42),
   FALLOCATE(43),
   READDIRPLUS(44),

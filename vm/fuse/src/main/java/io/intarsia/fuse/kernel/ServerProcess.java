@@ -21,7 +21,6 @@ public final class ServerProcess {
   private static final int LOCK_SH = 1;
   private static final int LOCK_NB = 4;
   private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(50);
-  private static final int EXIT_POLLS = 1200;
 
   private ServerProcess() {}
 
@@ -44,7 +43,7 @@ public final class ServerProcess {
   }
 
   /** Starts a process that does not inherit the I/O flusher flag. */
-  static Process startOrdinary(ProcessBuilder builder) throws IOException {
+  public static Process startOrdinary(ProcessBuilder builder) throws IOException {
     try (Native system = new Native()) {
       boolean serves = system.call(LibC.PRCTL, GET_IO_FLUSHER) > 0;
       system.call(LibC.PRCTL, SET_IO_FLUSHER, 0);
@@ -88,13 +87,17 @@ public final class ServerProcess {
     }
   }
 
-  /** Waits a limited time for the background process of a former mount to close its store. */
-  static void awaitExit(Path mountPoint) throws IOException {
+  /** Waits for the process of a former mount to close its store; false if it takes too long. */
+  public static boolean awaitExit(Path mountPoint, Duration limit) throws IOException {
     int descriptor = Linux.open(mountPoint, 0);
     try {
-      for (int i = 0; i < EXIT_POLLS && Linux.tryFlock(descriptor) == -Linux.EAGAIN; i++) {
+      for (long i = 0; Linux.tryFlock(descriptor) == -Linux.EAGAIN; i++) {
+        if (i >= limit.dividedBy(EXIT_POLL_INTERVAL)) {
+          return false;
+        }
         Waits.await("the mount process", () -> Thread.sleep(EXIT_POLL_INTERVAL));
       }
+      return true;
     } finally {
       Linux.close(descriptor);
     }

@@ -60,11 +60,16 @@ public final class Structures {
   /** Writes {@code .} and {@code ..} (directory {@code parent}), at offsets 0 and 1. */
   public static void putDots(Message message, long directory, long parent) {
     for (long dots = message.getLong(8); dots < 2; dots++) {
-      if (message.operation() == Operation.READDIRPLUS) {
-        message.putZeros(ENTRY_BYTES);
-      }
+      putNoAttributes(message);
       byte[] name = dots == 0 ? new byte[] {'.'} : new byte[] {'.', '.'};
       putName(message, dots == 0 ? directory : parent, dots + 1, name, Status.DIRECTORY);
+    }
+  }
+
+  /** Precedes a name in a listing, and leaves it to the kernel to look the name up. */
+  public static void putNoAttributes(Message message) {
+    if (message.operation() == Operation.READDIRPLUS) {
+      message.putZeros(ENTRY_BYTES);
     }
   }
 

@@ -21,7 +21,9 @@ final class TreeRequests implements Requests {
 
   @Override
   public Set<Capability> capabilities() {
-    return checksModes ? Set.of(Capability.POSIX_ACL) : Set.of();
+    return checksModes
+        ? Set.of(Capability.CACHE_SYMLINKS, Capability.POSIX_ACL)
+        : Set.of(Capability.CACHE_SYMLINKS);
   }
 
   @Override
@@ -63,7 +65,7 @@ final class TreeRequests implements Requests {
       case ACCESS -> operations.mayAccess(message);
       case FALLOCATE -> operations.allocate(message);
       case LSEEK -> operations.seek(message);
-      case INIT, COPY_FILE_RANGE, UNKNOWN -> throw new ErrnoException(ErrnoException.ENOSYS);
+      case INIT, IOCTL, COPY_FILE_RANGE, UNKNOWN -> throw new ErrnoException(ErrnoException.ENOSYS);
       default ->
           throw new ErrnoException(ErrnoException.EROFS); // all others change names or attributes
     }

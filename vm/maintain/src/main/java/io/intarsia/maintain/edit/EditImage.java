@@ -15,11 +15,14 @@ import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
-import io.intarsia.maintain.mount.DiskGrowth;
-import io.intarsia.maintain.mount.EditedSystem;
-import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.grow.DiskGrowth;
+import io.intarsia.maintain.mount.ServedSystem;
+import io.intarsia.maintain.system.EditedSystem;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class EditImage {
   private final LibraryServices library;
   private final LiveImages images;
+  private final Systems systems;
   private final Consumer<String> notes;
   private final Gate gate;
 
@@ -42,9 +46,10 @@ public final class EditImage {
     boolean admit(CheckInResult result, @Nullable String conflict) throws IOException;
   }
 
-  public EditImage(LibraryServices library, LiveImages images, Consumer<String> notes, Gate gate) {
-    this.library = library;
-    this.images = images;
+  public EditImage(Systems systems, Consumer<String> notes, Gate gate) {
+    this.library = systems.library();
+    this.images = systems.images();
+    this.systems = systems;
     this.notes = notes;
     this.gate = gate;
   }
@@ -84,9 +89,6 @@ public final class EditImage {
   private @Nullable CheckInResult editMounted(
       ImageReference image, NextVersion next, EditRequest request, Progress progress)
       throws IOException {
-    if (request.access() == EditRequest.Access.CHROOT && !request.command().isEmpty()) {
-      MountedImage.requireCanRunInside();
-    }
     DiskGrowth growth = growth(image, request.size(), request.part());
     Long diskBytes = growth == null ? null : growth.diskBytes();
     try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image, diskBytes)) {
@@ -94,7 +96,7 @@ public final class EditImage {
       DiskDetails grown = null;
       if (growth != null) {
         progress.begin("growing the disk", -1);
-        grown = growth.run(library, images, live.name(), notes);
+        grown = growth.run(systems, live.name(), notes);
         progress.end();
       }
       boolean hasChangedFiles = changeFiles(live.name(), grown, request);
@@ -134,30 +136,33 @@ public final class EditImage {
     if (request.command().isEmpty() && request.logins().isEmpty()) {
       return false;
     }
-    MountedImage mounted = MountedImage.open(library, images, live, request.part(), layout);
-    try (mounted) {
-      mounted.notes().forEach(notes);
+    boolean inside = request.access() == EditRequest.Access.CHROOT;
+    OpenSystem system =
+        systems.open(live, new Systems.Scope(request.part(), false, layout, inside, List.of()));
+    try (system) {
+      system.notes().forEach(notes);
       if (!request.command().isEmpty()) {
-        boolean inside = request.access() == EditRequest.Access.CHROOT;
         EditRequest.requireSuccess(
-            mounted.run(request.command(), inside, request.redirectsOutput()));
+            inside
+                ? system.runCommand(request.command(), request.redirectsOutput())
+                : ServedSystem.run(system, live, request.command(), request.redirectsOutput()));
       }
       for (Login login : request.logins()) {
-        login.addTo(mounted.root(), notes);
+        login.addTo(system.files(), notes);
       }
       Set<String> obstacles = new LinkedHashSet<>();
       for (Login login : request.logins()) {
-        obstacles.addAll(login.obstacles(mounted.root()));
+        obstacles.addAll(login.obstacles(system.files()));
       }
       obstacles.forEach(notes);
-      if (!mounted.isChanged()) {
+      if (!system.isChanged()) {
         return false;
       }
-      mounted.requireBootable();
-      mounted.relabel(notes);
+      system.requireBootable();
+      system.relabel(notes);
       return true;
     } finally {
-      mounted.requireNoLostWrites();
+      system.requireNoLostWrites();
     }
   }
 }

@@ -19,7 +19,7 @@ public record FlushImage(LiveImages images, Path disks, Consumer<CheckInResult> 
   /** Returns the version, as {@code NAME@V}; the last one if nothing was written since. */
   public String run(String live) throws IOException {
     CheckInResult result;
-    try (FrozenSystem frozen = FrozenSystem.of(live, disks.resolve(live + ".raw"))) {
+    try (FrozenSystem frozen = FrozenSystem.of(disks.resolve(live + ".raw"))) {
       CommitRequest request = new CommitRequest(null, null, null, false);
       result = images.commit(live, request, Progress.none(), frozen);
     }

@@ -1,12 +1,9 @@
 package io.intarsia.maintain.edit;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.RawText;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,10 +14,10 @@ record GuestUser(int uid, int gid, String home) {
   private static final int MAX_BYTES = 16 << 20;
   private static final int FIELDS = 7;
 
-  static GuestUser find(Path root, String name) throws IOException {
-    for (String line : lines(file(root, PASSWD))) {
+  static GuestUser find(ImageFiles root, String name) throws IOException {
+    for (String line : lines(root, PASSWD)) {
       String[] fields = line.split(":", -1);
-      if (fields.length == FIELDS && fields[0].equals(name)) {
+      if (fields.length == FIELDS && fields[0].equals(RawText.encode(name))) {
         try {
           return new GuestUser(
               Integer.parseUnsignedInt(fields[2]), Integer.parseUnsignedInt(fields[3]), fields[5]);
@@ -35,38 +32,34 @@ record GuestUser(int uid, int gid, String home) {
             + "'; to create the user, add '--chroot -- useradd -m "
             + name
             + "'"
-            + (GuestPath.file(root, "/etc/cloud/cloud.cfg") == null
+            + (!root.isFile("/etc/cloud/cloud.cfg")
                 ? ""
                 : ". cloud-init creates its default user only at the first boot"));
   }
 
   /** Whether the password starts with "!", which sshd without PAM takes as a locked account. */
-  static boolean isLocked(Path root, String name) throws IOException {
-    Path shadow = GuestPath.file(root, "/etc/shadow");
-    return shadow != null && lines(shadow).stream().anyMatch(line -> line.startsWith(name + ":!"));
+  static boolean isLocked(ImageFiles root, String name) throws IOException {
+    return root.isFile("/etc/shadow")
+        && lines(root, "/etc/shadow").stream().anyMatch(line -> line.startsWith(name + ":!"));
   }
 
-  /** Resolves a regular file of the guest, which must exist. */
-  static Path file(Path root, String path) throws LibraryException {
-    Path file = GuestPath.file(root, path);
-    if (file == null) {
-      throw new LibraryException(path + " is missing from the image, or is not a regular file");
+  /** The lines of a regular file, which must exist, as {@link RawText}. */
+  static List<String> lines(ImageFiles root, String path) throws IOException {
+    String text = root.read(path, MAX_BYTES);
+    if (text == null) {
+      throw new LibraryException(
+          RawText.decode(path)
+              + (root.isFile(path)
+                  ? " in the image is larger than 16 MiB"
+                  : " is missing from the image, or is not a regular file"));
     }
-    return file;
-  }
-
-  /** The lines of a file, one character per byte. */
-  static List<String> lines(Path file) throws IOException {
-    if (Files.size(file) > MAX_BYTES) {
-      throw new LibraryException(file.getFileName() + " in the image is larger than 16 MiB");
-    }
-    return new ArrayList<>(Files.readAllLines(file, ISO_8859_1));
+    return new ArrayList<>(text.lines().toList());
   }
 
   /** Rewrites a file in place, which keeps its owner, mode and SELinux label. */
-  static void write(Path file, List<String> lines) throws IOException {
-    if (!lines.equals(lines(file))) {
-      Files.write(file, lines, ISO_8859_1);
+  static void write(ImageFiles root, String path, List<String> lines) throws IOException {
+    if (!lines.equals(lines(root, path))) {
+      root.write(path, String.join("\n", lines) + "\n", 0600);
     }
   }
 }

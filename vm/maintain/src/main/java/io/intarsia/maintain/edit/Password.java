@@ -3,7 +3,8 @@ package io.intarsia.maintain.edit;
 import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
-import io.intarsia.maintain.mount.HostTool;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.host.HostTool;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -53,16 +54,16 @@ public final class Password implements Login {
   }
 
   @Override
-  public void addTo(Path root, Consumer<String> warnings) throws IOException {
+  public void addTo(ImageFiles root, Consumer<String> warnings) throws IOException {
     GuestUser.find(root, user);
     long today = LocalDate.now(ZoneOffset.UTC).toEpochDay(); // so that it has not expired
-    replace(GuestUser.file(root, "/etc/shadow"), hash, Long.toString(today));
-    replace(GuestUser.file(root, GuestUser.PASSWD), "x");
+    replace(root, "/etc/shadow", hash, Long.toString(today));
+    replace(root, GuestUser.PASSWD, "x");
   }
 
   /** Sets the fields that follow the user's name. Only the shadow file can lack the user. */
-  private void replace(Path file, String... values) throws IOException {
-    List<String> lines = GuestUser.lines(file);
+  private void replace(ImageFiles root, String file, String... values) throws IOException {
+    List<String> lines = GuestUser.lines(root, file);
     if (lines.stream().noneMatch(line -> line.startsWith(user + ":"))) {
       lines.add(user + "::::::::");
     }
@@ -70,14 +71,13 @@ public final class Password implements Login {
       String[] fields = lines.get(i).split(":", -1);
       if (fields[0].equals(user)) {
         if (fields.length <= values.length) {
-          throw new LibraryException(
-              "invalid entry for '" + user + "' in the image's /etc/" + file.getFileName());
+          throw new LibraryException("invalid entry for '" + user + "' in the image's " + file);
         }
         System.arraycopy(values, 0, fields, 1, values.length);
         lines.set(i, String.join(":", fields));
       }
     }
-    GuestUser.write(file, lines);
+    GuestUser.write(root, file, lines);
   }
 
   @Override

@@ -1,20 +1,22 @@
 package io.intarsia.maintain.edit;
 
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.UnhashedFiles;
-import io.intarsia.live.LiveImages;
-import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.ReplacedFile;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces a file in a live image with content from any stored version. */
-public record PutFile(LibraryServices library, LiveImages images) {
+public record PutFile(Systems systems) {
   /** Ends a search at its first hit. */
   private static final class FoundException extends IOException {
     private final SearchHit hit;
@@ -34,7 +36,8 @@ public record PutFile(LibraryServices library, LiveImages images) {
     found = found == null ? find(sha256, true) : found;
     if (found == null) {
       boolean isComplete =
-          UnhashedFiles.after(new SearchQuery(null, sha256, null, true), library::search).isEmpty();
+          UnhashedFiles.after(new SearchQuery(null, sha256, null, true), systems.library()::search)
+              .isEmpty();
       throw new LibraryException(
           "no stored file was found with the SHA-256 "
               + sha256
@@ -49,20 +52,28 @@ public record PutFile(LibraryServices library, LiveImages images) {
             found.partition(),
             found.file().path());
     String live = target.image().name();
-    images.beginEdit(live);
-    try (WritableDisk _ = images.open(live); // reports who else is using it
-        MountedImage mounted = MountedImage.open(library, images, live, target.partition())) {
-      mounted.replace(target.path(), out -> library.cat(source, out));
+    Consumer<String> warnings = systems.options().warnings();
+    try (WritableDisk _ = systems.images().open(live)) { // reports who else is using it
+      OpenSystem system = systems.open(live, Systems.Scope.ofPart(target.partition(), null));
+      try (system) {
+        ReplacedFile.write(
+            system.files(), RawText.of(target.path()), out -> systems.library().cat(source, out));
+        system.relabel(warnings);
+      } finally {
+        system.requireNoLostWrites();
+      }
     }
   }
 
   private @Nullable SearchHit find(String sha256, boolean allVersions) throws IOException {
     try {
-      library.search(
-          new SearchQuery(null, sha256, null, allVersions),
-          hit -> {
-            throw new FoundException(hit);
-          });
+      systems
+          .library()
+          .search(
+              new SearchQuery(null, sha256, null, allVersions),
+              hit -> {
+                throw new FoundException(hit);
+              });
       return null;
     } catch (FoundException e) {
       return e.hit;

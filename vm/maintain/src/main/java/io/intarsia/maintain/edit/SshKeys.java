@@ -2,19 +2,18 @@ package io.intarsia.maintain.edit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
-import io.intarsia.maintain.mount.GuestPath;
-import io.intarsia.maintain.mount.HostTool;
+import io.intarsia.maintain.agent.Call;
+import io.intarsia.maintain.agent.FileStatus;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.host.HostTool;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -62,25 +61,23 @@ public record SshKeys(String user, List<String> lines) implements Login {
   }
 
   @Override
-  public void addTo(Path root, Consumer<String> warnings) throws IOException {
+  public void addTo(ImageFiles root, Consumer<String> warnings) throws IOException {
     GuestUser account = GuestUser.find(root, user);
-    Path directory = home(root, account).resolve(".ssh");
-    if (Files.notExists(directory, NOFOLLOW_LINKS)) {
-      Files.createDirectory(directory);
-    }
-    if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
+    String directory = home(root, account) + "/.ssh";
+    root.createDirectories(directory, 0700);
+    if (!root.isDirectory(directory)) {
       throw new LibraryException(account.home() + "/.ssh in the image is a link or a file");
     }
-    Path file = directory.resolve("authorized_keys");
-    if (Files.notExists(file, NOFOLLOW_LINKS)) {
-      Files.createFile(file);
+    String file = directory + "/authorized_keys";
+    if (!root.exists(file)) {
+      root.write(file, "", 0600);
     }
     // Following a link could make the user the owner of an arbitrary file.
-    if (!Files.isRegularFile(file, NOFOLLOW_LINKS) || attribute(file, "nlink") > 1) {
+    if (!root.isFile(file) || status(root, file).links() > 1) {
       throw new LibraryException(
           account.home() + "/.ssh/authorized_keys in the image is a link or not a regular file");
     }
-    List<String> all = GuestUser.lines(file);
+    List<String> all = GuestUser.lines(root, file);
     for (String line : lines) {
       Predicate<String> differs = old -> key(old).equals(key(line)) && !lines.contains(old);
       all.removeIf(differs.and(old -> KEY.matcher(old.strip()).lookingAt())); // has no options
@@ -92,13 +89,13 @@ public record SshKeys(String user, List<String> lines) implements Login {
         all.add(line);
       }
     }
-    GuestUser.write(file, all);
-    restrict(directory, account, 0700);
-    restrict(file, account, 0600);
+    GuestUser.write(root, file, all);
+    restrict(root, directory, account, 0700);
+    restrict(root, file, account, 0600);
   }
 
   @Override
-  public List<String> obstacles(Path root) throws IOException {
+  public List<String> obstacles(ImageFiles root) throws IOException {
     GuestSshd sshd = new GuestSshd(root);
     List<String> obstacles = new ArrayList<>();
     if (sshd.isInstalled() && GuestUser.isLocked(root, user) && !sshd.usesPam()) {
@@ -113,9 +110,9 @@ public record SshKeys(String user, List<String> lines) implements Login {
     return obstacles;
   }
 
-  private Path home(Path root, GuestUser account) throws IOException {
-    Path home = GuestPath.linkedDirectory(root, account.home());
-    if (home == null) {
+  private String home(ImageFiles root, GuestUser account) throws IOException {
+    String path = "/" + account.home();
+    if (!(root.target(path) instanceof FileStatus home && home.isDirectory())) {
       throw new LibraryException(
           "the home directory of '"
               + user
@@ -123,10 +120,10 @@ public record SshKeys(String user, List<String> lines) implements Login {
               + account.home()
               + ", is missing from the image");
     }
-    int owner = attribute(home, "uid");
+    int owner = (int) home.uid();
     // Debian's sshd accepts a home that the user's own group can write to.
-    int unsafe = attribute(home, "gid") == account.gid() ? WRITABLE_BY_ALL : WRITABLE_BY_OTHERS;
-    if ((owner != 0 && owner != account.uid()) || (attribute(home, "mode") & unsafe) != 0) {
+    int unsafe = (int) home.gid() == account.gid() ? WRITABLE_BY_ALL : WRITABLE_BY_OTHERS;
+    if ((owner != 0 && owner != account.uid()) || (home.mode() & unsafe) != 0) {
       throw new LibraryException(
           "sshd would ignore the keys of '"
               + user
@@ -134,22 +131,26 @@ public record SshKeys(String user, List<String> lines) implements Login {
               + account.home()
               + "; run 'intarsia edit' again with a chown or chmod command");
     }
-    return home;
+    return root.resolve(path);
   }
 
-  private static int attribute(Path path, String name) throws IOException {
-    return (Integer) Files.getAttribute(path, "unix:" + name, NOFOLLOW_LINKS);
+  private static FileStatus status(ImageFiles root, String path) throws IOException {
+    return FileStatus.read(root.call(Call.STAT, path, false));
   }
 
   /** Writes only what differs, so that a repeated edit changes nothing. */
-  private static void restrict(Path path, GuestUser owner, int mode) throws IOException {
-    for (var id : Map.of("uid", owner.uid(), "gid", owner.gid()).entrySet()) {
-      if (attribute(path, id.getKey()) != id.getValue()) {
-        Files.setAttribute(path, "unix:" + id.getKey(), id.getValue());
-      }
+  private static void restrict(ImageFiles root, String path, GuestUser owner, int mode)
+      throws IOException {
+    FileStatus file = status(root, path);
+    if ((int) file.uid() != owner.uid() || (int) file.gid() != owner.gid()) {
+      root.call(
+          Call.CHOWN,
+          path,
+          Integer.toUnsignedLong(owner.uid()),
+          Integer.toUnsignedLong(owner.gid()));
     }
-    if ((attribute(path, "mode") & PERMISSIONS) != mode) {
-      Files.setAttribute(path, "unix:mode", mode);
+    if ((file.mode() & PERMISSIONS) != mode) {
+      root.call(Call.CHMOD, path, mode);
     }
   }
 

@@ -8,6 +8,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.FuseNode;
+import io.intarsia.maintain.disk.PartUsage;
 import java.io.IOException;
 
 /** A whole disk as a raw file, which records the ranges that are written. Thread-safe. */

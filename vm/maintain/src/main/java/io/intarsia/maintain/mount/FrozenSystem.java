@@ -2,7 +2,9 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
-import io.intarsia.maintain.mount.HostMounts.Mounted;
+import io.intarsia.maintain.host.HostMounts;
+import io.intarsia.maintain.host.HostMounts.Mounted;
+import io.intarsia.maintain.host.HostUser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Freezes the file systems mounted from a live image until closed. Those that the kernel cannot
@@ -27,14 +28,14 @@ public final class FrozenSystem implements Closeable {
   private FrozenSystem() {}
 
   /** Freezes every file system on the disk file's loop devices. On failure, none stays frozen. */
-  public static FrozenSystem of(String live, Path disk) throws IOException {
+  public static FrozenSystem of(Path disk) throws IOException {
     FrozenSystem frozen = new FrozenSystem();
     try {
       for (Mounted mounted : HostMounts.list()) {
         Path file = mounted.backingFile();
         if (file != null
             && !frozen.directories.containsKey(mounted.source())
-            && (file.equals(disk) || servesPartitionsOf(file.getParent(), live))) {
+            && file.equals(disk)) {
           freeze(mounted);
           frozen.directories.put(mounted.source(), mounted.directory());
         }
@@ -44,13 +45,6 @@ public final class FrozenSystem implements Closeable {
       frozen.close();
       throw e;
     }
-  }
-
-  /** Whether {@code mount --rw} exposes the partitions of a live image in this directory. */
-  private static boolean servesPartitionsOf(@Nullable Path directory, String live)
-      throws IOException {
-    return HostMounts.matching(each -> each.directory().equals(directory)).stream()
-        .anyMatch(each -> each.source().equals(MountedDirectory.LIVE + live));
   }
 
   private static void freeze(Mounted mounted) throws IOException {

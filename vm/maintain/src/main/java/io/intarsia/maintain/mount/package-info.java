@@ -1,4 +1,4 @@
-/** Mounts live images through loop devices on partition files that FUSE provides. */
+/** Shows the files of an opened system, or whole disks, to the host's programs through FUSE. */
 @NullMarked
 package io.intarsia.maintain.mount;
 

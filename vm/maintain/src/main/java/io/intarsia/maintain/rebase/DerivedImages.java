@@ -10,7 +10,7 @@ import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,10 +30,10 @@ public final class DerivedImages {
   /** The new versions that the user wants to test first. Their descendants are built on them. */
   private final Map<String, ImageReference> candidates = new HashMap<>();
 
-  public DerivedImages(LibraryServices library, LiveImages images, boolean buildsOnCandidates) {
+  public DerivedImages(Systems systems, boolean buildsOnCandidates) {
     this.buildsOnCandidates = buildsOnCandidates;
-    this.library = library;
-    this.rebase = new Rebase(library, images);
+    this.library = systems.library();
+    this.rebase = new Rebase(systems);
   }
 
   /** The result for an image, or the problem that left it unchanged. */

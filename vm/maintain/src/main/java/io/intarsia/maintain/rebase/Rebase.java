@@ -12,7 +12,6 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NextVersion;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.boot.GeneratedFiles;
 import io.intarsia.maintain.rebase.boot.Kernels;
@@ -29,6 +28,8 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.merge.TreeMerge;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,7 +38,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the changes between two versions of a base to an image derived from it. */
-public record Rebase(LibraryServices library, LiveImages images) {
+public final class Rebase {
+  private final Systems systems;
+  private final LibraryServices library;
+  private final LiveImages images;
+
+  public Rebase(Systems systems) {
+    this.systems = systems;
+    this.library = systems.library();
+    this.images = systems.images();
+  }
+
   /**
    * Merges the base's changes into a new version, derived from the new base.
    *
@@ -88,10 +99,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
       TextMerge texts = new TextMerge(trees);
       MergePlan plan = plan(trees, packageFiles, generated, texts, request, progress);
       progress.end();
-      Outcome outcome =
-          request.dryRun() && !(MountedImage.canRunInside() && areTrusted(mergeBase, ours, theirs))
-              ? estimate(ours, packages, progress)
-              : apply(trees, plan, generated, packages, request, next, progress);
+      Outcome outcome = apply(trees, plan, generated, packages, request, next, progress);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
       packages.warnings(outcome.packages).forEach(warn);
       packages.merges().warnings(outcome.packages).forEach(warn);
@@ -146,26 +154,6 @@ public record Rebase(LibraryServices library, LiveImages images) {
     return request.dryRun() ? plan : new ConflictCommand(command, trees).resolve(plan);
   }
 
-  private boolean areTrusted(ImageReference... inputs) throws IOException {
-    for (ImageReference input : inputs) {
-      if (library.distrust(input) != null) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static Outcome estimate(ImageReference ours, PackageUpgrade packages, Progress progress) {
-    List<PackageChange> changes = packages.estimatedChanges();
-    if (!changes.isEmpty()) {
-      progress.note(
-          ours
-              + ": dependencies were not checked, so the rebase may still be refused; repeat the dry"
-              + " run with sudo to check them, if all three versions are trusted");
-    }
-    return new Outcome(null, changes, null);
-  }
-
   /**
    * Merges files first, so that packages see the base's accounts, settings and sources. Only {@link
    * Migrations} and boot files wait.
@@ -180,9 +168,6 @@ public record Rebase(LibraryServices library, LiveImages images) {
       Progress progress)
       throws IOException {
     ImageReference ours = trees.ours();
-    for (ImageReference input : List.of(trees.common(), trees.theirs())) {
-      MountedImage.requireTrusted(input, library.distrust(input));
-    }
     Migrations steps =
         Migrations.of(
             GeneratedFiles.select(plan, false),
@@ -190,18 +175,18 @@ public record Rebase(LibraryServices library, LiveImages images) {
             trees.ourFiles(),
             trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
-      images.beginEdit(live.name(), trees.common(), trees.theirs());
       List<PackageChange> packages;
       BootGuard guard = BootGuard.of(images, live);
-      MountedImage mounted = MountedImage.open(library, images, live.name());
+      OpenSystem mounted =
+          systems.open(live.name(), Systems.Scope.forPackages(trees.common(), trees.theirs()));
       try (mounted) {
         requireMounted(trees, plan, mounted);
         BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
         upgrade.beforeMerge(mounted);
         MergeApplier applier = new MergeApplier(trees.theirFiles());
-        applier.run(steps.before(), mounted.root(), progress);
+        applier.run(steps.before(), mounted.files(), progress);
         packages = upgrade.run(mounted, steps.before(), request.upgradeOptions(), progress);
-        applier.runWithoutReplacing(steps.after(), mounted.root(), progress);
+        applier.runWithoutReplacing(steps.after(), mounted.files(), progress);
         if (!request.dryRun()) {
           boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
           mounted.requireBootable();
@@ -227,7 +212,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
   }
 
   /** Fails unless the changes can reach the file systems on which the guest looks for them. */
-  private static void requireMounted(ThreeTrees trees, MergePlan plan, MountedImage mounted)
+  private static void requireMounted(ThreeTrees trees, MergePlan plan, OpenSystem mounted)
       throws IOException {
     if (!Kernels.of(trees.commonFiles()).equals(Kernels.of(trees.theirFiles()))
         && trees.hasUnmountedKernels()) {

@@ -2,7 +2,6 @@ package io.intarsia.maintain.rebase;
 
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param keepDefault whether to keep the current default version
  * @param online whether the package manager may also use the image's own sources
  * @param allowsRemovals whether manually installed packages may be removed
- * @param temporary a host directory with space for the base's packages
  */
 public record RebaseRequest(
     Conflict.@Nullable Resolution resolution,
@@ -22,9 +20,8 @@ public record RebaseRequest(
     boolean keepDefault,
     boolean dryRun,
     boolean online,
-    boolean allowsRemovals,
-    Path temporary) {
+    boolean allowsRemovals) {
   UpgradeOptions upgradeOptions() {
-    return new UpgradeOptions(dryRun, online, allowsRemovals, resolution != null, temporary);
+    return new UpgradeOptions(dryRun, online, allowsRemovals, resolution != null);
   }
 }

@@ -14,15 +14,26 @@ import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
-import io.intarsia.maintain.mount.MountedImage;
-import io.intarsia.maintain.mount.ScriptDirectory;
 import io.intarsia.maintain.rebase.PackageManagers;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.ScriptDirectory;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Installs all updates from an image's own repositories, and removes superseded kernels. */
-public record PackageUpdate(LibraryServices library, LiveImages images) {
+public final class PackageUpdate {
+  private final Systems systems;
+  private final LibraryServices library;
+  private final LiveImages images;
+
+  public PackageUpdate(Systems systems) {
+    this.systems = systems;
+    this.library = systems.library();
+    this.images = systems.images();
+  }
+
   private static final class UnsupportedException extends LibraryException {
     private static final long serialVersionUID = 1L;
 
@@ -69,26 +80,24 @@ public record PackageUpdate(LibraryServices library, LiveImages images) {
    */
   public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
       throws IOException {
-    MountedImage.requireCanRunInside();
     NextVersion next = NextVersion.begin(library, images, library.show(version).summary().image());
     String functions = functions(version);
     Consumer<String> warn = note -> progress.note(version + ": " + note);
     try (TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
       BootGuard guard = BootGuard.of(images, live);
-      MountedImage mounted = MountedImage.open(library, images, live.name());
+      OpenSystem system = systems.open(live.name(), Systems.Scope.forPackages());
       UpdateScript script;
-      try (mounted;
-          ScriptDirectory directory =
-              new ScriptDirectory(mounted, request.temporary(), request.timeout())) {
-        mounted.notes().forEach(warn);
+      try (system;
+          ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
+        system.notes().forEach(warn);
         script = new UpdateScript(directory, functions, warn);
         if (!install(version, script, request, progress)) {
           return new UpdateResult(script.pending(), script.keptBack(), null);
         }
-        mounted.requireBootable();
-        mounted.relabel(warn);
+        system.requireBootable();
+        system.relabel(warn);
       } finally {
-        mounted.requireNoLostWrites();
+        system.requireNoLostWrites();
       }
       guard.requireStillBootable();
       CheckInResult result = next.commit(live, request.commit().apply(script.pending()), progress);

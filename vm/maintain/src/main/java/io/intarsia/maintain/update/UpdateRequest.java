@@ -2,8 +2,7 @@ package io.intarsia.maintain.update;
 
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.live.CommitRequest;
-import io.intarsia.maintain.mount.ScriptDirectory;
-import java.nio.file.Path;
+import io.intarsia.maintain.system.OpenSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -13,18 +12,14 @@ import java.util.function.Function;
  * changes}, and are not called if there are none.
  *
  * @param proceeds whether to install them
- * @param temporary the host directory below which package lists and downloads are kept
  * @param timeout for finding the updates, and again for installing them; at least a second
  */
 public record UpdateRequest(
     IoFunction<List<String>, Boolean> proceeds,
     Function<List<String>, CommitRequest> commit,
-    Path temporary,
     Duration timeout) {
   public UpdateRequest(
-      IoFunction<List<String>, Boolean> proceeds,
-      Function<List<String>, CommitRequest> commit,
-      Path temporary) {
-    this(proceeds, commit, temporary, ScriptDirectory.TIMEOUT);
+      IoFunction<List<String>, Boolean> proceeds, Function<List<String>, CommitRequest> commit) {
+    this(proceeds, commit, OpenSystem.TIMEOUT);
   }
 }

@@ -1,9 +1,9 @@
 package io.intarsia.maintain.update;
 
-import io.intarsia.maintain.mount.ScriptDirectory;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.dpkg.DpkgUpgrade;
 import io.intarsia.maintain.rebase.rpm.RpmUpgrade;
+import io.intarsia.maintain.system.ScriptDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

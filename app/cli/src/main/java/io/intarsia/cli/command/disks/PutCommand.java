@@ -43,7 +43,7 @@ public final class PutCommand extends DiskServingCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     try (LiveImages images = new LiveImages(library)) {
-      new PutFile(library, images).run(target.get(), sha256.get());
+      new PutFile(systems(library, images)).run(target.get(), sha256.get());
     }
     return ExitStatus.DONE;
   }

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
 import io.intarsia.bytes.process.Programs;
+import io.intarsia.cli.command.BackendArguments;
 import io.intarsia.cli.command.DiskServer;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
@@ -27,6 +28,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.edit.FlushImage;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -36,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -65,8 +68,8 @@ public final class MountCommand extends LibraryCommand {
           "--rw",
           "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
               + " mount an existing live image, give live/NAME in place of the version.",
-          "With root privileges, all file systems in the guest's fstab are mounted. Otherwise only one partition is"
-              + " mounted (by default the root file system), using fuse2fs or ntfs-3g.");
+          "The image is opened in a small VM, with all file systems in its fstab. This needs no root.");
+  private final Argument<BackendKind> backend = option(BackendArguments.backend());
 
   private final Argument<Boolean> live =
       flag(
@@ -151,6 +154,7 @@ public final class MountCommand extends LibraryCommand {
     refuseIf(
         writable.get() && second.isAbsent(),
         "--rw requires an image, as in 'mount debian /mnt --rw'");
+    refuseIf(!writable.get() && !backend.isAbsent(), "--backend requires --rw");
     refuseIf(writable.get() && !options.isAbsent(), "-o cannot be used with --rw");
     refuseIf(
         live.get() && !second.isAbsent(),
@@ -197,7 +201,7 @@ public final class MountCommand extends LibraryCommand {
       if (mustFork()) {
         return fork();
       }
-      if (background.get()) {
+      if (background.get() || writable.get()) {
         ServerProcess.lockUntilExit(directory);
       }
       return mount(library, directory, mounts);
@@ -215,18 +219,14 @@ public final class MountCommand extends LibraryCommand {
   private int mount(LibraryServices library, Path directory, StoreMounts mounts)
       throws IOException {
     if (writable.get()) {
-      WritableMount.run(
-          library,
-          first.get(),
-          directory,
-          mounted -> {
-            mounted.notes().forEach(program::note);
-            if (mounted.usesSelinux()) {
-              program.note(
-                  "SELinux will relabel the files at the next boot, which takes a few minutes");
-            }
-            serve(mounted::awaitEnd, directory);
-          });
+      try (LiveImages images = new LiveImages(library)) {
+        WritableMount.run(
+            BackendArguments.systems(
+                program, library, images, backend.orNull(), List.of(), List.of()),
+            first.get(),
+            directory,
+            mounted -> serve(mounted::awaitEnd, directory));
+      }
       return ExitStatus.DONE;
     }
     if (live.get()) {

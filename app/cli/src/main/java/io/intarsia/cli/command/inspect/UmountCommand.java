@@ -5,7 +5,10 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.fuse.kernel.Mount;
-import io.intarsia.maintain.mount.MountedDirectory;
+import io.intarsia.fuse.kernel.ServerProcess;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.mount.ServedSystem;
+import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -21,12 +24,14 @@ public final class UmountCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     Path path = directory.get().toAbsolutePath().normalize();
-    MountedDirectory image = MountedDirectory.find(path);
-    if (image == null) {
-      Mount.unmount(path);
-    } else {
-      image.unmount();
-      program.hint(WritableMount.nextSteps(image.live()));
+    String live = ServedSystem.liveImageAt(path);
+    Mount.unmount(path);
+    if (live != null) {
+      if (!ServerProcess.awaitExit(path, OpenSystem.TIMEOUT)) {
+        throw new LibraryException(
+            path + " is unmounted, but the process that serves '" + live + "' has not exited");
+      }
+      program.hint(WritableMount.nextSteps(live));
     }
     return ExitStatus.DONE;
   }

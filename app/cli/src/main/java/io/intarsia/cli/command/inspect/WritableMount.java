@@ -1,11 +1,11 @@
 package io.intarsia.cli.command.inspect;
 
-import io.intarsia.library.LibraryServices;
-import io.intarsia.library.error.LibraryException;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
-import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.mount.WritableSystem;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,14 +47,12 @@ record WritableMount(String live, @Nullable String part) {
   }
 
   /** Mounts the live image. On failure, a newly created one is discarded. */
-  MountedImage mount(Path directory, LibraryServices library, LiveImages images, boolean isNew)
-      throws IOException {
+  private WritableSystem mount(Systems systems, Path directory, boolean isNew) throws IOException {
     try {
-      images.beginEdit(live);
-      return MountedImage.openAt(directory, library, images, live, part);
+      return WritableSystem.mount(systems, live, part, directory);
     } catch (IOException | RuntimeException e) {
       if (isNew) {
-        images.discard(live);
+        systems.images().discard(live);
       }
       throw e;
     }
@@ -70,23 +68,12 @@ record WritableMount(String live, @Nullable String part) {
         + "' to delete them";
   }
 
-  /** Serves a mounted image until it is unmounted. */
-  @FunctionalInterface
-  interface Serving {
-    void until(MountedImage mounted) throws IOException;
-  }
-
-  static void run(LibraryServices library, String what, Path directory, Serving serving)
+  /** Mounts, and lets {@code serving} wait until the directory is unmounted. */
+  static void run(Systems systems, String what, Path directory, IoConsumer<WritableSystem> serving)
       throws IOException {
-    try (LiveImages images = new LiveImages(library)) {
-      WritableMount mount = of(images, what);
-      MountedImage mounted = mount.mount(directory, library, images, !what.startsWith(LIVE));
-      serving.until(mounted);
-      try {
-        mounted.close();
-      } catch (LibraryException e) {
-        mounted.detach(); // programs have files open
-      }
+    try (WritableSystem mounted =
+        of(systems.images(), what).mount(systems, directory, !what.startsWith(LIVE))) {
+      serving.accept(mounted);
     }
   }
 }

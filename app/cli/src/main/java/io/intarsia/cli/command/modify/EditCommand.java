@@ -61,14 +61,14 @@ public final class EditCommand extends DiskServingCommand {
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
-          "Run the command in a chroot, using the image's own programs. The command has access to /proc, /dev and the"
-              + " host's network. Services are not started. Requires root.");
+          "Run the command in a chroot, using the image's own programs. The command has /proc, /dev and a"
+              + " network, but nothing of the host. Services are not started.");
   private final Argument<Boolean> noMount =
       flag(
           "--no-mount",
           "Pass the disks to the command as raw files, instead of mounting their file systems. An argument {} or"
-              + " --OPTION={} is repeated for each disk, with its path. Use this for libguestfs tools, which need no"
-              + " root and can edit untrusted, encrypted and Windows images.");
+              + " --OPTION={} is repeated for each disk, with its path. Use this for libguestfs tools, which can"
+              + " edit encrypted and Windows images.");
   private final Argument<String> part =
       option(
           "--part",
@@ -109,17 +109,17 @@ public final class EditCommand extends DiskServingCommand {
             + " With a server as the store, COMMAND runs on this host, and only the changes are sent.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
             + " keys and passwords are set afterwards.",
-        "With root privileges, all file systems in the guest's fstab are mounted. Otherwise only one partition is"
-            + " mounted (by default the root file system), using fuse2fs or ntfs-3g.");
+        "The image is opened in a small VM, with all file systems in its fstab. This needs no root.");
+    runsPrograms();
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",
-        "sudo intarsia edit debian --chroot -- apt-get purge -y telnetd",
-        "sudo intarsia edit debian --as web --chroot -- apt-get install -y nginx",
+        "intarsia edit debian --chroot -- apt-get purge -y telnetd",
+        "intarsia edit debian --as web --chroot -- apt-get install -y nginx",
         "intarsia edit web db mail -- cp /tmp/ca.crt usr/local/share/ca-certificates/",
         "intarsia edit debian --no-mount -- virt-customize --format=raw --add={} --hostname web",
-        "sudo intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
+        "intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
   }
 
   /** The index of the command's first word among the positional arguments. */
@@ -251,7 +251,7 @@ public final class EditCommand extends DiskServingCommand {
             gate.pinsDefault(),
             program.json());
     try (LiveImages images = new LiveImages(library)) {
-      EditImage edit = new EditImage(library, images, program::note, gate::admit);
+      EditImage edit = new EditImage(systems(library, images), program::note, gate::admit);
       if (isBatch()) {
         return gate.status(runMany(new EditMany(library, edit, this::mayResume), request));
       }

@@ -21,11 +21,11 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
-import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
@@ -46,20 +46,16 @@ import org.jspecify.annotations.Nullable;
 final class HostPatchOperations implements PatchOperations {
   private final Intarsia program;
   private final LibraryServices library;
-  private final LiveImages images;
+  private final Systems systems;
   private final VersionScanner scanner;
   private final Duration bootTimeout;
   private final Set<String> warned = new HashSet<>();
 
   HostPatchOperations(
-      Intarsia program,
-      LibraryServices library,
-      LiveImages images,
-      VersionScanner scanner,
-      Duration bootTimeout) {
+      Intarsia program, Systems systems, VersionScanner scanner, Duration bootTimeout) {
     this.program = program;
-    this.library = library;
-    this.images = images;
+    this.library = systems.library();
+    this.systems = systems;
     this.scanner = scanner;
     this.bootTimeout = bootTimeout;
   }
@@ -109,10 +105,9 @@ final class HostPatchOperations implements PatchOperations {
             /* keepDefault= */ true,
             /* dryRun= */ false,
             /* online= */ true,
-            /* allowsRemovals= */ false,
-            temporary());
+            /* allowsRemovals= */ false);
     RebaseResult result =
-        new Rebase(library, images).run(version, oldBase, newBase, request, program.progress());
+        new Rebase(systems).run(version, oldBase, newBase, request, program.progress());
     CheckInResult created = result.version();
     if (created == null) {
       throw new LibraryException("the rebase onto " + newBase + " created no version");
@@ -134,7 +129,7 @@ final class HostPatchOperations implements PatchOperations {
 
   @Override
   public Optional<String> unsupported(ImageReference version) throws IOException {
-    return new PackageUpdate(library, images).unsupported(version);
+    return new PackageUpdate(systems).unsupported(version);
   }
 
   @Override
@@ -149,10 +144,8 @@ final class HostPatchOperations implements PatchOperations {
                     null,
                     Counts.text(changes.size(), "package", "packages") + " updated",
                     null,
-                    true),
-            temporary());
-    UpdateResult result =
-        new PackageUpdate(library, images).run(version, request, program.progress());
+                    true));
+    UpdateResult result = new PackageUpdate(systems).run(version, request, program.progress());
     List<String> kept = result.keptBack();
     if (!kept.isEmpty()) {
       program.note(
@@ -194,10 +187,6 @@ final class HostPatchOperations implements PatchOperations {
       throw new LibraryException(version + " has inherited damaged data; run 'intarsia repair'");
     }
     return version;
-  }
-
-  private Path temporary() {
-    return Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp"));
   }
 
   private void warnOnce(String warning) {

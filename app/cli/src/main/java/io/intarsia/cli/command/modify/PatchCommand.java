@@ -5,7 +5,6 @@ import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.cli.command.DiskServingCommand;
 import io.intarsia.cli.command.inspect.ScanCommand;
 import io.intarsia.cli.patch.Family;
-import io.intarsia.cli.patch.PatchOperations;
 import io.intarsia.cli.patch.PatchOptions;
 import io.intarsia.cli.patch.PatchOutcome;
 import io.intarsia.cli.patch.PatchReport;
@@ -18,9 +17,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
@@ -81,12 +78,13 @@ public final class PatchCommand extends DiskServingCommand {
         "Update, test and release images.",
         "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
             + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
-        "The command can run every night. With nothing new, it creates no version. It requires root, and with a server a --release token.",
+        "The command can run every night. With nothing new, it creates no version. With a server, it requires a --release token.",
         "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1.");
+    runsPrograms();
     examples(
-        "sudo intarsia patch --derived-from debian",
-        "sudo intarsia patch --all --dry-run",
-        "sudo intarsia patch web --test \"curl -fsS http://localhost/\"");
+        "intarsia patch --derived-from debian",
+        "intarsia patch --all --dry-run",
+        "intarsia patch web --test \"curl -fsS http://localhost/\"");
   }
 
   @Override
@@ -129,8 +127,7 @@ public final class PatchCommand extends DiskServingCommand {
         VersionScanner scanner = new VersionScanner(program, given, FindingFilter.none())) {
       var operations =
           new HostPatchOperations(
-              program, library, live, scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
-      requireRoot(operations, images);
+              program, systems(library, live), scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
       outcomes = new PatchRun(library, family, operations, options, program::note).run(images);
     }
     int status = status(outcomes);
@@ -139,17 +136,6 @@ public final class PatchCommand extends DiskServingCommand {
         json -> json.array(outcomes, PatchReport::json),
         text -> PatchReport.text(text, outcomes));
     return status;
-  }
-
-  /** Fails once, instead of recording a problem for each image. */
-  private static void requireRoot(PatchOperations operations, List<String> images)
-      throws IOException {
-    for (String image : MountedImage.canRunInside() ? List.<String>of() : images) {
-      if (operations.unsupported(new ImageReference(image, null)).isEmpty()) {
-        throw new LibraryException(
-            "patching requires root, because it runs each image's package manager; use sudo");
-      }
-    }
   }
 
   private static int status(List<PatchOutcome> outcomes) {

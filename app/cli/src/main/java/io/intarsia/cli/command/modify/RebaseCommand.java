@@ -17,8 +17,8 @@ import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 public final class RebaseCommand extends DiskServingCommand {
@@ -61,15 +61,16 @@ public final class RebaseCommand extends DiskServingCommand {
         "Apply a base image's updates to a derived image.",
         "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
             + " the image. The updated packages come from the base image, not from the network. The image keeps its"
-            + " host name, keys and logs. The command requires root, except with --dry-run.",
+            + " host name, keys and logs.",
         "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept, the new version does not become the default, and"
             + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.",
         "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
             + " With a server as the store, the rebase runs on this host, and only the changes are sent.");
+    runsPrograms();
     examples(
         "intarsia rebase web --onto debian --dry-run",
-        "sudo intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
-        "sudo intarsia rebase --derived-from debian --keep-default");
+        "intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
+        "intarsia rebase --derived-from debian --keep-default");
   }
 
   private Conflict.@Nullable Resolution resolution() {
@@ -111,19 +112,15 @@ public final class RebaseCommand extends DiskServingCommand {
             gate.pinsDefault(),
             dryRun.get(),
             online.get(),
-            allowRemovals.get(),
-            Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp")));
+            allowRemovals.get());
     DefaultVersion defaults = new DefaultVersion(library);
     try (LiveImages images = new LiveImages(library)) {
+      Systems systems = systems(library, images);
       return gate.status(
           derivedFrom.isAbsent()
-              ? runOne(new Rebase(library, images), request, defaults, gate)
+              ? runOne(library, new Rebase(systems), request, defaults, gate)
               : runAll(
-                  library,
-                  new DerivedImages(library, images, keepDefault.get()),
-                  request,
-                  defaults,
-                  gate));
+                  library, new DerivedImages(systems, keepDefault.get()), request, defaults, gate));
     }
   }
 
@@ -145,11 +142,16 @@ public final class RebaseCommand extends DiskServingCommand {
             .formatted(version.image(), version.version());
   }
 
-  private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion defaults, BootGate gate)
+  private int runOne(
+      LibraryServices library,
+      Rebase rebase,
+      RebaseRequest request,
+      DefaultVersion defaults,
+      BootGate gate)
       throws IOException {
     defaults.beforeWorkOn(image.get()).forEach(program::note);
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
-    warnOfUnexaminedParts(rebase.library(), result);
+    warnOfUnexaminedParts(library, result);
     printReport(
         isRoutine(result),
         json -> RebaseReport.json(json, result),

@@ -136,7 +136,7 @@ class RemoteEditTest {
   }
 
   @Test
-  void untrustedVersionsAreNotMounted() throws Exception {
+  void untrustedVersionsNeverReachTheHostsKernel() throws Exception {
     start(Setting.OWNER);
     store.prepare("checkin ~/web.raw base");
     store.prepare("edit base --as app -- touch app");
@@ -151,10 +151,11 @@ class RemoteEditTest {
             "edit web -- touch new",
             "edit web --grow 100MiB",
             "put vm:/copy " + sha256,
-            "rebase app --onto base")) {
-      Run refused = store.runOnHost(command);
+            "rebase app --onto base",
+            "rebase app --onto base --dry-run")) {
+      Run refused = store.runOnHost(command.replaceFirst(" ", " --backend host "));
       assertThat(refused.status()).as(command).isEqualTo(1);
-      assertThat(refused.err()).contains("untrusted, because it comes from the user builder");
+      assertThat(refused.err()).contains("not trusted", "it comes from the user builder");
     }
   }
 

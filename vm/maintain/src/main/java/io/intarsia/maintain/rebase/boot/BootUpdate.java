@@ -5,8 +5,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.tree.TreeEntry;
-import io.intarsia.maintain.mount.GuestPath;
-import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.rebase.files.BootFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
@@ -16,9 +15,9 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.packages.PackageDirectory;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
 import io.intarsia.maintain.rebase.text.SettingsMerge;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.ReplacedFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
 public final class BootUpdate {
   private final ThreeTrees trees;
   private final GeneratedFiles generated;
-  private final MountedImage mounted;
+  private final OpenSystem mounted;
   private final Progress progress;
   private final BootSnapshot start;
   private Set<String> installed = Set.of();
@@ -41,18 +40,18 @@ public final class BootUpdate {
 
   /** Must be created before the packages are installed. */
   public BootUpdate(
-      ThreeTrees trees, GeneratedFiles generated, MountedImage mounted, Progress progress)
+      ThreeTrees trees, GeneratedFiles generated, OpenSystem mounted, Progress progress)
       throws IOException {
     this.trees = trees;
     this.generated = generated;
     this.mounted = mounted;
     this.progress = progress;
-    this.start = BootSnapshot.of(mounted.root());
+    this.start = BootSnapshot.of(mounted.files());
   }
 
   public void run(MergePlan plan, boolean hasNewPackages, UpgradeOptions options)
       throws IOException {
-    installed = generated.kernels().installed(mounted.root());
+    installed = generated.kernels().installed(mounted.files());
     generate(
         new GeneratorTasks(
                 trees, generated, plan.paths(), hasNewPackages, start.written(), installed)
@@ -60,15 +59,15 @@ public final class BootUpdate {
         options);
     written = start.written();
     MergePlan rest = remaining(plan);
-    new MergeApplier(trees.theirFiles()).run(rest, mounted.root(), Progress.none());
+    new MergeApplier(trees.theirFiles()).run(rest, mounted.files(), Progress.none());
     Set<String> copied = rest.paths();
     for (String path : copied) {
       BootFile kind = BootFile.of(path);
       if (kind == BootFile.EFI_PROGRAM || kind == BootFile.UNIFIED_KERNEL) {
-        EfiProgram.translate(mounted.root(), path, trees.translation());
+        EfiProgram.translate(mounted.files(), path, trees.translation());
       }
     }
-    for (String path : BootSnapshot.of(mounted.root()).ofKind(BootFile.KERNEL_COPY)) {
+    for (String path : BootSnapshot.of(mounted.files()).ofKind(BootFile.KERNEL_COPY)) {
       updateCopy(path, copied.contains(path));
     }
     LoaderEntries.mergeArguments(trees, mounted, copied, this::warn);
@@ -225,9 +224,10 @@ public final class BootUpdate {
           && (BootFile.of(original) == BootFile.INITRAMFS || original.startsWith("/boot/vmlinuz-"))
           && EntryDifference.haveSameContent(copy, each.getValue().stored())
           && (isFromBase || (written.contains(original) && !written.contains(path)))) {
-        Path file = GuestPath.file(mounted.root(), original);
-        if (file != null) {
-          mounted.replace(SystemFiles.bytes(path), out -> Files.copy(file, out));
+        if (mounted.files().isFile(original)) {
+          try (ImageFile file = mounted.files().open(original)) {
+            ReplacedFile.write(mounted.files(), path, file::transferTo);
+          }
         }
       }
     }

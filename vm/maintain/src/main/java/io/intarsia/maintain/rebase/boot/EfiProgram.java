@@ -1,15 +1,17 @@
 package io.intarsia.maintain.rebase.boot;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.agent.ImageFile;
+import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.identity.BaseTranslation;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Path;
 
 /** A boot loader or unified kernel image, into which a builder may have compiled a UUID. */
 final class EfiProgram {
+  /** The most that FAT can store. */
+  private static final long MAX_BYTES = 4L << 30;
+
   private static final int WINDOW_BYTES = 1 << 20;
 
   /** More than the longest identifier. */
@@ -23,17 +25,18 @@ final class EfiProgram {
   private EfiProgram() {}
 
   /** Translates the identifiers in a program that was copied from the base. */
-  static void translate(Path root, String path, BaseTranslation translation) throws IOException {
-    Path program = GuestPath.file(root, path);
-    if (program == null) {
+  static void translate(ImageFiles root, String path, BaseTranslation translation)
+      throws IOException {
+    if (!root.isFile(path)) {
       return;
     }
-    try (RandomAccessFile file = new RandomAccessFile(program.toFile(), "rw")) {
-      for (long at = 0; at < file.length(); at += WINDOW_BYTES - OVERLAP_BYTES) {
-        String text = SystemFiles.text(read(file, at));
+    try (ImageFile file = root.open(path, ImageFile.READ_WRITE, 0)) {
+      long size = Math.min(file.status().size(), MAX_BYTES);
+      for (long at = 0; at < size; at += WINDOW_BYTES - OVERLAP_BYTES) {
+        String text = SystemFiles.text(file.read(at, WINDOW_BYTES));
         String translated = translation.identifiers().translateUnique(text);
         if (!translated.equals(text)) {
-          if (translated.length() != text.length() || isSigned(read(file, 0))) {
+          if (translated.length() != text.length() || isSigned(file.read(0, WINDOW_BYTES))) {
             throw translation
                 .layouts()
                 .refusal(
@@ -41,18 +44,10 @@ final class EfiProgram {
                         + path
                         + ", which is signed or has no room for the image's");
           }
-          file.seek(at);
-          file.write(SystemFiles.bytes(translated));
+          file.write(at, SystemFiles.bytes(translated), 0, translated.length());
         }
       }
     }
-  }
-
-  private static byte[] read(RandomAccessFile file, long offset) throws IOException {
-    byte[] bytes = new byte[(int) Math.min(WINDOW_BYTES, file.length() - offset)];
-    file.seek(offset);
-    file.readFully(bytes);
-    return bytes;
   }
 
   private static boolean isSigned(byte[] start) {

@@ -1,9 +1,9 @@
 package io.intarsia.maintain.rebase.boot;
 
-import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -42,18 +42,19 @@ public record Kernels(List<String> releases) {
         .toList();
   }
 
-  /** The releases whose kernel is in a mounted system. */
-  Set<String> installed(Path root) {
+  /** The releases whose kernel is in an opened system. */
+  Set<String> installed(ImageFiles root) throws IOException {
     Set<String> installed = new TreeSet<>();
     for (String release : releases) {
-      boolean hasModules =
-          MODULES.stream()
-              .map(directory -> directory + "/" + release)
-              .anyMatch(directory ->
-                  GuestPath.file(root, directory + "/modules.order") != null
-                      || GuestPath.file(root, directory + "/vmlinuz") != null);
-      if (hasModules || GuestPath.file(root, "/boot/vmlinuz-" + release) != null) {
-        installed.add(release);
+      List<String> signs = new ArrayList<>(List.of("/boot/vmlinuz-" + release));
+      for (String directory : MODULES) {
+        signs.add(directory + "/" + release + "/modules.order");
+        signs.add(directory + "/" + release + "/vmlinuz");
+      }
+      for (String sign : signs) {
+        if (root.isFile(sign)) {
+          installed.add(release);
+        }
       }
     }
     return installed;

@@ -1,15 +1,13 @@
 package io.intarsia.maintain.rebase.boot;
 
-import io.intarsia.maintain.mount.GuestPath;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.maintain.rebase.files.BootFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.text.KernelArguments;
 import io.intarsia.maintain.rebase.text.SequenceMerge;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.ReplacedFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,7 +33,7 @@ final class LoaderEntries {
 
   /** The entries in {@code copied} come from the base. */
   static void mergeArguments(
-      ThreeTrees trees, MountedImage mounted, Set<String> copied, Consumer<String> warnings)
+      ThreeTrees trees, OpenSystem mounted, Set<String> copied, Consumer<String> warnings)
       throws IOException {
     List<String> common = arguments(trees.commonSystem().newestLoaderEntry());
     List<String> ours = arguments(trees.ourSystem().newestLoaderEntry());
@@ -43,13 +41,12 @@ final class LoaderEntries {
     if (common.isEmpty() || ours.isEmpty() || theirs.isEmpty()) {
       return;
     }
-    for (String path : BootSnapshot.of(mounted.root()).ofKind(BootFile.LOADER_ENTRY)) {
-      Path file = GuestPath.file(mounted.root(), path);
+    for (String path : BootSnapshot.of(mounted.files()).ofKind(BootFile.LOADER_ENTRY)) {
+      String text = mounted.files().read(path, MAX_BYTES);
       boolean isMerged = copied.contains(path) && trees.ourFiles().find(path) != null;
-      if (file == null || isMerged || Files.size(file) > MAX_BYTES) {
+      if (text == null || isMerged) {
         continue;
       }
-      String text = SystemFiles.text(Files.readAllBytes(file));
       String merged =
           KernelArguments.edit(
               path,
@@ -68,7 +65,7 @@ final class LoaderEntries {
                 return words == null ? own : words;
               });
       if (!merged.equals(text) && KernelArguments.all(path, text).size() == 1) {
-        mounted.replace(SystemFiles.bytes(path), out -> out.write(SystemFiles.bytes(merged)));
+        ReplacedFile.write(mounted.files(), path, out -> out.write(SystemFiles.bytes(merged)));
       }
     }
   }

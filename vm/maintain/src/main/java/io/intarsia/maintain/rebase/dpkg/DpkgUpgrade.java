@@ -2,7 +2,6 @@ package io.intarsia.maintain.rebase.dpkg;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.maintain.rebase.dpkg.DpkgDatabase.Diversion;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
@@ -16,6 +15,7 @@ import io.intarsia.maintain.rebase.packages.PackageDirectory;
 import io.intarsia.maintain.rebase.packages.PackageMerges;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
+import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,23 +59,18 @@ public final class DpkgUpgrade implements PackageUpgrade {
   }
 
   @Override
-  public List<PackageChange> estimatedChanges() {
-    return choice.estimatedChanges();
-  }
-
-  @Override
   public List<String> warnings(List<PackageChange> changes) throws IOException {
     return DpkgWarnings.of(choice, trees, changes);
   }
 
   /** Applies the base's local diversions. */
   @Override
-  public void beforeMerge(MountedImage mounted) throws IOException {
+  public void beforeMerge(OpenSystem mounted) throws IOException {
     for (Diversion each : choice.diversions()) {
       List<String> command =
           List.of(
               "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
-      if (mounted.runImplicit(command) != 0) {
+      if (mounted.run(command) != 0) {
         throw new LibraryException(
             "cannot update the derived image: dpkg-divert failed for " + each.path());
       }
@@ -84,7 +79,7 @@ public final class DpkgUpgrade implements PackageUpgrade {
 
   @Override
   public List<PackageChange> run(
-      MountedImage mounted, MergePlan merged, UpgradeOptions options, Progress progress)
+      OpenSystem mounted, MergePlan merged, UpgradeOptions options, Progress progress)
       throws IOException {
     if (choice.isEmpty()) {
       return List.of();

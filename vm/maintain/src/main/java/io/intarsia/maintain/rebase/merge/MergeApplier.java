@@ -1,12 +1,15 @@
 package io.intarsia.maintain.rebase.merge;
 
+import io.intarsia.library.checkout.DataRuns;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.error.UnwritableException;
-import io.intarsia.library.extract.TreePatch;
+import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.view.ContentBytes;
+import io.intarsia.maintain.agent.ImageFile;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.SystemCallException;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,50 +18,52 @@ public final class MergeApplier {
   private final SystemFiles theirs;
 
   /** The first path written for each hard-linked file of the new base. */
-  private final Map<SystemFiles.LinkedFile, byte[]> written = new HashMap<>();
+  private final Map<SystemFiles.LinkedFile, String> written = new HashMap<>();
 
   public MergeApplier(SystemFiles theirs) {
     this.theirs = theirs;
   }
 
-  public void run(MergePlan plan, Path root, Progress progress) throws IOException {
+  public void run(MergePlan plan, ImageFiles root, Progress progress) throws IOException {
     run(plan, root, true, progress);
   }
 
   /** The same, but leaves out the changes to paths that exist. */
-  public void runWithoutReplacing(MergePlan plan, Path root, Progress progress) throws IOException {
+  public void runWithoutReplacing(MergePlan plan, ImageFiles root, Progress progress)
+      throws IOException {
     if (!plan.removals().isEmpty() || !plan.changes().isEmpty()) {
       run(plan, root, false, progress);
     }
   }
 
-  private void run(MergePlan plan, Path root, boolean replaces, Progress progress)
+  private void run(MergePlan plan, ImageFiles root, boolean replaces, Progress progress)
       throws IOException {
     progress.begin("merging files", bytes(plan));
     theirs.expect(
         plan.changes().stream().filter(Change.Copy.class::isInstance).map(Change::path).toList());
-    try (TreePatch patch = theirs.tree().patch(root, progress)) {
+    SystemPatch patch = new SystemPatch(root);
+    try {
       for (Change.Removal removal : plan.removals()) {
-        patch.remove(SystemFiles.bytes(removal.path()));
+        patch.remove(removal.path());
       }
       for (Change change : plan.changes()) {
-        byte[] path = SystemFiles.bytes(change.path());
-        if (!replaces && !patch.isVacant(path)) {
+        if (!replaces && !patch.isVacant(change.path())) {
           continue;
         }
         switch (change) {
-          case Change.Removal _ -> patch.remove(path);
-          case Change.Copy copy -> copy(patch, path, copy);
+          case Change.Removal _ -> patch.remove(change.path());
+          case Change.Copy copy -> copy(patch, copy, progress);
           case Change.Write write ->
-              patch.write(path, write.attributes(), SystemFiles.bytes(write.text()));
+              write(
+                  patch,
+                  write.path(),
+                  write.attributes(),
+                  SystemFiles.bytes(write.text()),
+                  progress);
         }
       }
-    } catch (UnwritableException e) {
-      // Its advice is for files on the host.
-      String cause = String.valueOf(e.getMessage()).replaceFirst("; [^;']*$", "");
-      throw new LibraryException(
-          "in the image, " + cause.replace("/.intarsia-new", "") + "; the image was not changed",
-          e);
+    } catch (SystemCallException e) {
+      throw new LibraryException(e.getMessage() + "; the image was not changed", e);
     }
     progress.end();
   }
@@ -76,16 +81,57 @@ public final class MergeApplier {
     return bytes;
   }
 
-  private void copy(TreePatch patch, byte[] path, Change.Copy copy) throws IOException {
+  private void copy(SystemPatch patch, Change.Copy copy, Progress progress) throws IOException {
+    DirectoryEntry entry = copy.entry();
     SystemFiles.LinkedFile linked = theirs.linked(copy.path());
-    byte[] first = linked == null ? null : written.putIfAbsent(linked, path);
-    byte[] rewritten = theirs.rewritten(copy.entry());
+    String first = linked == null ? null : written.putIfAbsent(linked, copy.path());
+    byte[] rewritten = theirs.rewritten(entry);
     if (rewritten != null) {
-      patch.write(path, copy.entry(), rewritten);
+      write(patch, copy.path(), entry, rewritten, progress);
     } else if (first == null) {
-      patch.write(path, copy.entry());
+      patch.write(
+          copy.path(),
+          entry,
+          entry.size(),
+          file -> theirs.tree().visit(entry, new SparseContent(file, progress)));
     } else {
-      patch.link(path, first);
+      patch.link(copy.path(), first);
+    }
+  }
+
+  private static void write(
+      SystemPatch patch, String path, DirectoryEntry attributes, byte[] content, Progress progress)
+      throws IOException {
+    patch.write(
+        path, attributes, content.length, file -> new SparseContent(file, progress).bytes(content));
+  }
+
+  /** Leaves blocks of zeros as holes. */
+  private static final class SparseContent implements ContentBytes.Visitor {
+    private final ImageFile file;
+    private final Progress progress;
+    private long offset;
+
+    SparseContent(ImageFile file, Progress progress) {
+      this.file = file;
+      this.progress = progress;
+    }
+
+    @Override
+    public void bytes(byte[] bytes) throws IOException {
+      DataRuns.visit(
+          offset,
+          bytes,
+          0,
+          bytes.length,
+          (from, length) -> file.write(offset + from, bytes, from, length));
+      zeros(bytes.length);
+    }
+
+    @Override
+    public void zeros(long length) {
+      offset += length;
+      progress.advance(length);
     }
   }
 }

@@ -2,9 +2,9 @@ package io.intarsia.maintain.rebase.packages;
 
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.maintain.mount.MountedImage;
-import io.intarsia.maintain.mount.ScriptDirectory;
 import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.ScriptDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,11 +25,11 @@ public final class PackageDirectory implements AutoCloseable {
   private final ScriptDirectory scripts;
 
   /** Scripts come from the resources of the owner's package. */
-  public PackageDirectory(MountedImage mounted, UpgradeOptions options, Class<?> owner)
+  public PackageDirectory(OpenSystem mounted, UpgradeOptions options, Class<?> owner)
       throws IOException {
     this.options = options;
     this.owner = owner;
-    this.scripts = new ScriptDirectory(mounted, options.temporary(), ScriptDirectory.TIMEOUT);
+    this.scripts = new ScriptDirectory(mounted, OpenSystem.TIMEOUT);
   }
 
   public Path path() {
@@ -72,7 +72,7 @@ public final class PackageDirectory implements AutoCloseable {
   }
 
   /** The standard output of the script. */
-  public String output() throws IOException {
+  public String output() {
     return scripts.output();
   }
 

@@ -2,9 +2,9 @@ package io.intarsia.maintain.rebase.packages;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.maintain.rebase.merge.PackageFiles;
+import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -15,11 +15,8 @@ public interface PackageUpgrade {
 
   PackageMerges merges();
 
-  /** The changes that the versions alone suggest, ignoring dependencies and configuration. */
-  List<PackageChange> estimatedChanges();
-
   /** Prepares the mounted system for the file merge. */
-  default void beforeMerge(MountedImage mounted) throws IOException {}
+  default void beforeMerge(OpenSystem mounted) throws IOException {}
 
   /**
    * Runs or simulates the upgrade after the files were merged.
@@ -27,7 +24,7 @@ public interface PackageUpgrade {
    * @throws LibraryException for unmet dependencies, failed scripts and unwanted removals
    */
   List<PackageChange> run(
-      MountedImage mounted, MergePlan merged, UpgradeOptions options, Progress progress)
+      OpenSystem mounted, MergePlan merged, UpgradeOptions options, Progress progress)
       throws IOException;
 
   /** Names the packages that these changes skip or leave incomplete. */

@@ -253,12 +253,6 @@ final class RpmChoice {
     return wanted().isEmpty() && dropped().isEmpty() && newKeys().isEmpty();
   }
 
-  List<PackageChange> estimatedChanges() {
-    return merges.slots(PackageMerge::takesTheirs).stream()
-        .map(slot -> merges.get(slot).change())
-        .toList();
-  }
-
   /** Whether the changes install this package. */
   boolean isInstalledBy(List<PackageChange> changes, RpmPackage pkg) {
     String key = key(pkg);

@@ -3,7 +3,7 @@ package io.intarsia.maintain.rebase.rpm;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.accounts.Accounts;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
 import io.intarsia.maintain.rebase.files.ExcludedFiles;
@@ -12,12 +12,11 @@ import io.intarsia.maintain.rebase.merge.Change;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.packages.rpm.RpmFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -110,7 +109,7 @@ final class RpmCorrections {
    * The merge copies files that scriptlets wrote in the base, and the same scriptlets then run in
    * the image. Takes back what they thereby appended for a second time.
    */
-  void undoRepeatedAppends(Path root) throws IOException {
+  void undoRepeatedAppends(ImageFiles root) throws IOException {
     for (Change change : merged.values()) {
       if (change instanceof Change.Copy(String path, DirectoryEntry entry)
           && entry.type() == FileType.FILE
@@ -135,11 +134,8 @@ final class RpmCorrections {
   }
 
   /** A small regular file of the mounted system; empty for anything else. */
-  private static String read(Path root, String path) throws IOException {
-    Path file = path.matches("[ -~]*") ? GuestPath.file(root, path) : null;
-    return file == null || Files.size(file) > 2 * MAX_APPENDED_FILE_BYTES
-        ? ""
-        : SystemFiles.text(Files.readAllBytes(file));
+  private static String read(ImageFiles root, String path) throws IOException {
+    return Objects.requireNonNullElse(root.read(path, 2 * MAX_APPENDED_FILE_BYTES), "");
   }
 
   MergePlan plan() {

@@ -1,14 +1,10 @@
 package io.intarsia.maintain.rebase.rpm;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.agent.FileStatus;
+import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +55,7 @@ final class RpmKernels {
   }
 
   /** Fails if a kernel lacks a boot file that it has in the base. Scriptlets often hide errors. */
-  void requireBootFiles(SystemFiles theirs, Path root) throws IOException {
+  void requireBootFiles(SystemFiles theirs, ImageFiles root) throws IOException {
     for (String release : releases) {
       for (String name :
           List.of("vmlinuz-" + release, "initramfs-" + release + ".img", "initrd-" + release)) {
@@ -73,7 +69,7 @@ final class RpmKernels {
   }
 
   /** After the release, an entry's name may have a snapshot number and a boot counter. */
-  private static void requireLoaderEntry(String release, SystemFiles theirs, Path root)
+  private static void requireLoaderEntry(String release, SystemFiles theirs, ImageFiles root)
       throws IOException {
     Predicate<String> isEntry =
         Pattern.compile("(.*[-_])?" + Pattern.quote(release) + "(-\\d+)?(\\+[-\\d]+)?\\.(conf|efi)")
@@ -87,7 +83,7 @@ final class RpmKernels {
   }
 
   /** RHEL 7 and SUSE list their kernels in GRUB's menu. */
-  private static void requireGrubEntry(String release, SystemFiles theirs, Path root)
+  private static void requireGrubEntry(String release, SystemFiles theirs, ImageFiles root)
       throws IOException {
     List<String> menus = new ArrayList<>(List.of("/boot/grub2/grub.cfg"));
     theirs.children(EFI).keySet().stream()
@@ -95,31 +91,23 @@ final class RpmKernels {
         .forEach(vendor -> menus.add(EFI + "/" + vendor + "/grub.cfg"));
     String kernel = "/vmlinuz-" + release;
     for (String menu : menus) {
-      Path file = GuestPath.file(root, menu);
-      if (theirs.read(menu).contains(kernel)
-          && file != null
-          && Files.size(file) <= MAX_MENU_BYTES
-          && !SystemFiles.text(Files.readAllBytes(file)).contains(kernel)) {
+      String text = root.read(menu, MAX_MENU_BYTES);
+      if (theirs.read(menu).contains(kernel) && text != null && !text.contains(kernel)) {
         throw missing("an entry for " + release + " in " + menu);
       }
     }
   }
 
   /** Leaves out empty files, which a full disk leaves behind. */
-  private static List<String> fileNames(Path root, String guestDirectory) throws IOException {
-    Path directory = GuestPath.directory(root, guestDirectory);
-    if (directory == null) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      List<String> names = new ArrayList<>();
-      for (Path file : files.toList()) {
-        if (Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS).size() > 0) {
-          names.add(String.valueOf(file.getFileName()));
-        }
+  private static List<String> fileNames(ImageFiles root, String directory) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (ImageFiles.Entry entry : root.list(directory)) {
+      if (root.status(directory + "/" + entry.name()) instanceof FileStatus file
+          && file.size() > 0) {
+        names.add(entry.name());
       }
-      return names;
     }
+    return names;
   }
 
   private static LibraryException missing(String what) {

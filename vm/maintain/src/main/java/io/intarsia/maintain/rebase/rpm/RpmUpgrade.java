@@ -2,8 +2,6 @@ package io.intarsia.maintain.rebase.rpm;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.maintain.mount.GuestPath;
-import io.intarsia.maintain.mount.MountedImage;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.merge.MergeApplier;
 import io.intarsia.maintain.rebase.merge.MergePlan;
@@ -14,6 +12,7 @@ import io.intarsia.maintain.rebase.packages.PackageDirectory;
 import io.intarsia.maintain.rebase.packages.PackageMerges;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
+import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.packages.rpm.RpmFile;
 import io.intarsia.packages.rpm.RpmPackage;
 import java.io.IOException;
@@ -61,13 +60,8 @@ public final class RpmUpgrade implements PackageUpgrade {
   }
 
   @Override
-  public List<PackageChange> estimatedChanges() {
-    return choice.estimatedChanges();
-  }
-
-  @Override
   public List<PackageChange> run(
-      MountedImage mounted, MergePlan merged, UpgradeOptions options, Progress progress)
+      OpenSystem mounted, MergePlan merged, UpgradeOptions options, Progress progress)
       throws IOException {
     if (choice.isEmpty()) {
       return List.of();
@@ -113,14 +107,13 @@ public final class RpmUpgrade implements PackageUpgrade {
   }
 
   /** A boot file that cannot be found in the base must not be removed from the image. */
-  private void requireBootLoader(List<RpmArchive> archives, MountedImage mounted)
-      throws IOException {
+  private void requireBootLoader(List<RpmArchive> archives, OpenSystem mounted) throws IOException {
     RpmSystem theirs = choice.theirs();
     for (RpmArchive archive : archives) {
       for (RpmFile file : archive.altered()) {
-        if (file.path().matches("/(boot|efi)/[ -~]*")
+        if (file.path().matches("(?s)/(boot|efi)/.*")
             && theirs.files().find(theirs.locate(file)) == null
-            && GuestPath.file(mounted.root(), file.path()) != null) {
+            && mounted.files().isFile(file.path())) {
           throw new LibraryException(
               "cannot upgrade "
                   + archive.pkg().name()
@@ -175,7 +168,7 @@ public final class RpmUpgrade implements PackageUpgrade {
   }
 
   private void finish(
-      List<RpmArchive> installed, MountedImage mounted, MergePlan merged, Progress progress)
+      List<RpmArchive> installed, OpenSystem mounted, MergePlan merged, Progress progress)
       throws IOException {
     RpmCorrections corrections = new RpmCorrections(choice, files, merged);
     RpmKernels kernels = new RpmKernels();
@@ -183,9 +176,9 @@ public final class RpmUpgrade implements PackageUpgrade {
       corrections.add(each);
       each.pkg().files().forEach(file -> kernels.notice(file.path()));
     }
-    corrections.undoRepeatedAppends(mounted.root());
-    new MergeApplier(choice.theirs().files()).run(corrections.plan(), mounted.root(), progress);
-    kernels.requireBootFiles(choice.theirs().files(), mounted.root());
+    corrections.undoRepeatedAppends(mounted.files());
+    new MergeApplier(choice.theirs().files()).run(corrections.plan(), mounted.files(), progress);
+    kernels.requireBootFiles(choice.theirs().files(), mounted.files());
     warnings.addAll(corrections.warnings());
   }
 

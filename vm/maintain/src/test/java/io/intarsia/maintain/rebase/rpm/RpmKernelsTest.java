@@ -2,7 +2,6 @@ package io.intarsia.maintain.rebase.rpm;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.maintain.rebase.StoredSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

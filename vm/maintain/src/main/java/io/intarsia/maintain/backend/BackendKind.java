@@ -1,0 +1,7 @@
+package io.intarsia.maintain.backend;
+
+/** Whose kernel mounts an image and runs its programs. */
+public enum BackendKind {
+  VM,
+  HOST
+}

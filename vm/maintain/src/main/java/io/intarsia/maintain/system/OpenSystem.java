@@ -1,0 +1,174 @@
+package io.intarsia.maintain.system;
+
+import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.maintain.agent.CapturedStreams;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.UserStreams;
+import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.disk.LiveDisk;
+import io.intarsia.maintain.disk.PartUsage;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A mounted live image: its root file system and the fstab entries on the same disk. It behaves the
+ * same in both back ends. Not thread-safe.
+ */
+public final class OpenSystem implements AutoCloseable {
+  /** For a program that nobody watches. Enough for a large upgrade on an emulated processor. */
+  public static final Duration TIMEOUT = Duration.ofHours(4);
+
+  private static final Duration INTERACTIVE_TIMEOUT = Duration.ofDays(365);
+
+  private final Backend backend;
+  private final PartUsage usage;
+  private final SystemMounts mounts;
+  private final Chroot chroot;
+  private final List<Unexamined> unexamined;
+  private final Instant opened = Instant.now();
+  private long initialWrites;
+  private BootCheck menu = BootCheck.NONE;
+
+  private OpenSystem(
+      Backend backend,
+      PartUsage usage,
+      SystemMounts mounts,
+      Chroot chroot,
+      List<Unexamined> unexamined) {
+    this.backend = backend;
+    this.usage = usage;
+    this.mounts = mounts;
+    this.chroot = chroot;
+    this.unexamined = unexamined;
+  }
+
+  /** Takes ownership of the back end. */
+  static OpenSystem mount(
+      Backend backend,
+      LiveDisk disk,
+      SystemMounts mounts,
+      Chroot chroot,
+      StoredVersion version,
+      List<Unexamined> unexamined)
+      throws IOException {
+    OpenSystem system = new OpenSystem(backend, disk.usage(), mounts, chroot, unexamined);
+    try {
+      mounts.mount(version);
+      mounts.sync();
+      system.initialWrites = disk.usage().writes();
+      system.menu = BootCheck.of(system.files());
+      return system;
+    } catch (IOException | RuntimeException e) {
+      try (system) {
+        throw e;
+      }
+    }
+  }
+
+  public ImageFiles files() {
+    return mounts.files();
+  }
+
+  /** For tools that work on the mounted file systems. */
+  public Backend backend() {
+    return backend;
+  }
+
+  public List<String> notes() {
+    return Stream.concat(
+            unexamined.stream().filter(part -> !part.isMount()).map(Unexamined::text),
+            mounts.notes().stream())
+        .toList();
+  }
+
+  /** Whether one of the image's file systems is mounted at this directory of the guest. */
+  public boolean hasMounted(String directory) {
+    return mounts.hasMounted(directory);
+  }
+
+  /**
+   * Runs the user's command with the image's programs, and returns its exit status.
+   *
+   * @param redirectsOutput whether to redirect standard output to standard error
+   */
+  public int runCommand(List<String> command, boolean redirectsOutput) throws IOException {
+    Chroot prepared = prepared();
+    try (UserStreams streams = new UserStreams(redirectsOutput)) {
+      if (!streams.isInteractive()) {
+        return prepared.run(command, Map.of(), streams, TIMEOUT, "");
+      }
+      Map<String, String> terminal = Map.of("TERM", System.getenv().getOrDefault("TERM", "dumb"));
+      return prepared.run(command, terminal, streams, INTERACTIVE_TIMEOUT, "");
+    }
+  }
+
+  /** Runs one of the image's programs without input. The user sees its standard error. */
+  public int run(List<String> command) throws IOException {
+    return prepared().run(command, Map.of(), new CapturedStreams("", true), TIMEOUT, "");
+  }
+
+  /** The temporary files for packages do not count as a change. */
+  Chroot prepared() throws IOException {
+    if (!chroot.isPrepared()) {
+      boolean wasChanged = isChanged();
+      chroot.prepare(menu.entry().options());
+      mounts.sync();
+      initialWrites = wasChanged ? initialWrites : usage.writes();
+    }
+    return chroot;
+  }
+
+  /** Writes all changes to the disk. */
+  public void sync() throws IOException {
+    mounts.sync();
+  }
+
+  /** Whether anything was written since mounting. */
+  public boolean isChanged() throws IOException {
+    mounts.sync();
+    return usage.writes() != initialWrites;
+  }
+
+  /** Throws if a write has failed. Unmounting writes too, so call this after {@link #close}. */
+  public void requireNoLostWrites() throws LibraryException {
+    usage.requireNoLostWrites();
+  }
+
+  /** Throws {@link LibraryException} if the boot menu worked when mounted and no longer does. */
+  public void requireBootable() throws IOException {
+    menu.requireStillBootable(files(), chroot.volumeDevices());
+  }
+
+  /**
+   * Gives new files their SELinux labels now, since an enforcing system may not boot far enough to
+   * relabel them. Warns if that has to be left to the guest.
+   */
+  public void relabel(Consumer<String> warnings) throws IOException {
+    chroot.removeTemporaryFiles(); // labels depend on the final names
+    new SelinuxLabels(backend, mounts, chroot).correct(opened, warnings);
+  }
+
+  /** Unmounts cleanly, and ends the back end. */
+  @Override
+  public void close() throws IOException {
+    boolean interrupted = Thread.interrupted(); // a pending interrupt would abort the cleanup
+    try (backend) {
+      try {
+        chroot.removeTemporaryFiles();
+      } finally {
+        mounts.unmount();
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.intarsia.maintain.system;
+
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.agent.CapturedStreams;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A private host directory from which scripts run inside an opened system. They can read {@link
+ * #files} at {@code /run/packages}, and write to {@code /run/cache}, which the host never reads.
+ */
+public final class ScriptDirectory implements AutoCloseable {
+  private static final Map<String, String> VARIABLES =
+      Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C.UTF-8");
+
+  private final OpenSystem system;
+  private final Duration timeout;
+  private final Path path;
+  private String output = "";
+
+  /** The timeout applies to each script. */
+  public ScriptDirectory(OpenSystem system, Duration timeout) throws IOException {
+    this.system = system;
+    this.timeout = timeout;
+    this.path = system.backend().createScratch();
+    Files.createDirectory(files());
+    Files.setPosixFilePermissions( // apt downloads as an unprivileged user
+        Files.createDirectory(path.resolve("cache")), PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  public Path files() {
+    return path.resolve("packages");
+  }
+
+  /** Adds a script from the resources of a class's package. */
+  public void add(Class<?> owner, String script) throws IOException {
+    try (InputStream in = owner.getResourceAsStream(script)) {
+      Files.copy(Objects.requireNonNull(in), files().resolve(script));
+    }
+  }
+
+  /** Returns the exit status. The user sees the script's standard error. */
+  public int run(String script, List<String> arguments) throws IOException {
+    return run(script, arguments, new CapturedStreams("", true));
+  }
+
+  private int run(String script, List<String> arguments, CapturedStreams streams)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "/run/packages/" + script));
+    command.addAll(arguments);
+    String shared = system.backend().share(path);
+    int status = system.prepared().run(command, VARIABLES, streams, timeout, shared);
+    output = streams.outputText();
+    return status;
+  }
+
+  /** Runs a script silently. If it fails, throws the message and the end of its standard error. */
+  public void require(String script, List<String> arguments, String failure) throws IOException {
+    CapturedStreams streams = CapturedStreams.silent();
+    int status;
+    try {
+      status = run(script, arguments, streams);
+    } catch (LibraryException e) {
+      throw new LibraryException(e.getMessage() + streams.lastErrors().indented(), e);
+    }
+    if (status != 0) {
+      throw new LibraryException(failure + streams.lastErrors().indented());
+    }
+  }
+
+  /** The standard output of the latest script. */
+  public String output() {
+    return output;
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileTrees.delete(path);
+  }
+}

@@ -1,0 +1,172 @@
+package io.intarsia.maintain.system;
+
+import static io.intarsia.maintain.agent.SystemCallException.EBUSY;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.RetryPolicy;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.Fstab;
+import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.tree.VersionSystems;
+import io.intarsia.maintain.agent.Call;
+import io.intarsia.maintain.agent.ImageFile;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.agent.Space;
+import io.intarsia.maintain.agent.SystemCallException;
+import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.disk.LiveDisk;
+import io.intarsia.maintain.disk.Part;
+import io.intarsia.maintain.disk.SystemParts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The file systems of a disk, mounted in the guest's own layout. */
+final class SystemMounts {
+  private static final int MAX_FSTAB_BYTES = 1 << 16;
+
+  /** A process that has just exited may briefly keep a file system busy. */
+  private static final RetryPolicy WHILE_BUSY =
+      RetryPolicy.upTo(30, e -> e instanceof SystemCallException failure && failure.is(EBUSY))
+          .then((_, _) -> LockSupport.parkNanos(Duration.ofMillis(100).toNanos()));
+
+  /** A path without links, empty for the root; a placeholder has no part. */
+  record Mounted(String directory, @Nullable Part part) {}
+
+  private final Backend backend;
+  private final LiveDisk disk;
+  private final MountPlan plan;
+  private final ImageFiles own;
+  private final ImageFiles files;
+  private final List<Mounted> mounted = new ArrayList<>();
+  private final Set<String> mountPoints = new HashSet<>();
+  private final List<String> notes = new ArrayList<>();
+
+  SystemMounts(Backend backend, LiveDisk disk, MountPlan plan) {
+    this.backend = backend;
+    this.disk = disk;
+    this.plan = plan;
+    this.own = backend.agent().ownFiles();
+    this.files = backend.agent().filesBelow(backend.root());
+  }
+
+  ImageFiles files() {
+    return files;
+  }
+
+  /** Outer directories first. */
+  List<Mounted> list() {
+    return mounted;
+  }
+
+  boolean hasMounted(String directory) {
+    return mountPoints.contains(directory);
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  void mount(StoredVersion version) throws IOException {
+    mount(plan.root(), "", plan.subvolume());
+    for (SystemParts.Mount other :
+        plan.isSystem() ? others(version) : List.<SystemParts.Mount>of()) {
+      String directory = RawText.encode(other.line().directory());
+      if (directory.startsWith("/") && files.isDirectory(directory)) {
+        String resolved = files.resolve(directory);
+        if (!resolved.equals("/")) {
+          mountInside(other.part(), other.line(), resolved);
+        }
+      }
+    }
+  }
+
+  private List<SystemParts.Mount> others(StoredVersion version) throws IOException {
+    String fstab = Objects.requireNonNullElse(files.read("/etc/fstab", MAX_FSTAB_BYTES), "");
+    List<Fstab.Line> lines = Fstab.read(RawText.decode(fstab));
+    List<SystemParts.Mount> mounts =
+        SystemParts.mounts(
+            VersionSystems.devices(version, plan.root().name(), lines), lines, plan.parts());
+    List<Part> rest = new ArrayList<>(plan.parts());
+    mounts.forEach(mount -> rest.remove(mount.part()));
+    try (ByteSource table = disk.open(Part.whole(plan.layout()))) {
+      mounts.addAll(
+          new DiscoverablePartitions(files, table, Math.max(512, plan.layout().sectorBytes()))
+              .mounts(lines, rest));
+    }
+    mounts.sort(SystemParts.OUTER_FIRST);
+    return mounts;
+  }
+
+  /** A part that cannot be mounted is replaced by an empty, read-only directory. */
+  private void mountInside(Part part, Fstab.Line line, String directory) throws IOException {
+    try {
+      mount(part, directory, line.subvolume());
+      mountPoints.add(line.directory());
+    } catch (LibraryException e) {
+      notes.add(line.directory() + " in the image was not mounted: " + e.getMessage());
+      own.call(Call.MOUNT, "tmpfs", backend.root() + directory, "tmpfs", PartMount.MS_RDONLY);
+      mounted.add(new Mounted(directory, null));
+    }
+  }
+
+  private void mount(Part part, String directory, @Nullable String subvolume) throws IOException {
+    part.requireNoSnapshot(plan.layout().partitions());
+    try {
+      PartMount.mount(backend, part, backend.root() + directory, subvolume);
+    } catch (LibraryException e) {
+      throw backend.agent().hasFailed()
+          ? e
+          : Part.error(
+              part.name() + " cannot be mounted: " + e.getMessage(), List.of(part.details()));
+    }
+    mounted.add(new Mounted(directory, part));
+    if (Space.of(files, directory + "/").isReadOnly()) {
+      throw Part.error(part.name() + " cannot be mounted read-write", List.of(part.details()));
+    }
+    if (part.fileSystem().type().startsWith("ext")) {
+      recordMountPoint(directory);
+    }
+  }
+
+  /** ext4 records its mount point when the first file is opened. Later, that would be a change. */
+  private void recordMountPoint(String directory) throws IOException {
+    String file = files.firstFileBelow(directory);
+    if (file != null) {
+      files.open(file).close();
+    }
+  }
+
+  /** Writes all changes to the disk. */
+  void sync() throws IOException {
+    backend.saveWithoutDriver();
+    for (Mounted each : mounted) {
+      files.call(Call.SYNCFS, each.directory() + "/");
+    }
+    String device = backend.diskDevice(); // boot loaders write to it
+    if (device != null) {
+      try (ImageFile whole = own.open("/dev/" + device)) {
+        whole.call(Call.FSYNC);
+      }
+    }
+  }
+
+  /** Remounts read-only first, so a file system is clean even if another namespace holds it. */
+  void unmount() throws IOException {
+    backend.saveWithoutDriver();
+    while (!mounted.isEmpty()) {
+      String directory = backend.root() + mounted.removeLast().directory();
+      WHILE_BUSY.run(_ -> {
+        own.call(Call.MOUNT, "", directory, "", PartMount.MS_REMOUNT | PartMount.MS_RDONLY);
+        return own.call(Call.UMOUNT, directory);
+      });
+    }
+  }
+}
