@@ -1,4 +1,4 @@
-"""A versioned S3 bucket in memory, for rclone-s3.sh. Usage: bucket.py DIRECTORY
+"""A versioned S3 bucket in memory, for rclone-s3.sh and earlier/stores.py. Usage: bucket.py DIRECTORY
 
 Listens on a free port of the loopback interface, and writes its number to DIRECTORY/port. Requests are logged to
 DIRECTORY/requests. The credentials may not create buckets. Three more files in DIRECTORY change the behavior:
@@ -8,6 +8,7 @@ archived   the objects whose keys match the regular expression in this file are 
 no-copy    server-side copies are refused
 """
 import hashlib
+import io
 import re
 import sys
 import time
@@ -59,6 +60,8 @@ def listing(query):
         versions = [version for version in versions if version.time <= until]
         if not key.startswith(prefix) or not versions or (versions[0].data is None and 'versions' not in query):
             continue
+        if key <= query.get('start-after', ''):
+            continue
         folder, slash, _ = key[len(prefix):].partition('/')
         if slash and query.get('delimiter'):
             folders.add(element('CommonPrefixes', Prefix=prefix + folder + '/'))
@@ -70,6 +73,14 @@ def listing(query):
             entries.append(entry('Contents', key, versions[0]))
     name = 'ListVersionsResult' if 'versions' in query else 'ListBucketResult'
     return '<%s><IsTruncated>false</IsTruncated>%s</%s>' % (name, ''.join(entries + sorted(folders)), name)
+
+
+def without_chunk_signatures(body):
+    chunks, data = io.BytesIO(body), b''
+    while length := int(chunks.readline().split(b';')[0], 16):
+        data += chunks.read(length)
+        chunks.readline()
+    return data
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -108,6 +119,9 @@ class Handler(BaseHTTPRequestHandler):
             return self.refuse(404, 'NoSuchKey')
         if self.command == 'GET' and storage_class(self.key()) == 'GLACIER':
             return self.refuse(403, 'InvalidObjectState')
+        if wanted := re.fullmatch(r'bytes=(\d+)-(\d+)', self.headers.get('Range', '')):
+            first, last = int(wanted[1]), min(int(wanted[2]), len(version.data) - 1)
+            return self.reply(206, version.data[first:last + 1], [('Content-Range', f'bytes {first}-{last}/{len(version.data)}')])
         self.reply(200, version.data, [('ETag', version.etag()), ('x-amz-version-id', version.id),
                                        ('Last-Modified', formatdate(version.time, usegmt=True)), *version.metadata])
 
@@ -115,6 +129,8 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_PUT(self):
         data = self.rfile.read(int(self.headers.get('Content-Length', 0)))
+        if self.headers.get('x-amz-content-sha256', '').startswith('STREAMING'):
+            data = without_chunk_signatures(data)
         if not self.key():
             return self.refuse(403, 'AccessDenied')
         if 'x-amz-copy-source' in self.headers:
