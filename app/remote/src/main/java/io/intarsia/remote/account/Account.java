@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject the OpenID Connect subject; null for a user with a password
  * @param takesOver whether to inherit what a removed account of the same name owned; not stored
  * @param email receives the alerts of the user's own images; null for none. In a change, null keeps
- *     the address, because older clients send none, and an empty text removes it
+ *     the address, and an empty text removes it
  */
 public record Account(
     String name,

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param warnings those of the latest attempt, of any host that has skipped the VM since, and about
  *     the last good backup
  * @param consistency that of the last good backup, such as {@code frozen}; null if unknown
- * @param listed when the list was read, by the clock that dates the backups; null from old servers
- * @param checks the latest check of each kind, except the one below, which old clients reject
+ * @param listed when the list was read, by the clock that dates the backups; null if unknown
+ * @param checks the latest check of each kind, except the one below
  * @param offsiteVerified the latest verification of the off-site copies, or null
  * @param missingListings those of the last good backup, each of which also has a warning
  */
