@@ -90,10 +90,14 @@ check_removal() {
 
 test_deb() {
   cp "$1" "$root/var/tmp/intarsia.deb"
-  ! chroot "$root" apt-get install --simulate /var/tmp/intarsia.deb | grep -E '^Inst .*(gtk|mesa|llvm|gstreamer)' ||
-    fail "the package pulls in desktop libraries"
+  recommended=$(dpkg-deb --field "$1" Recommends | tr -d ,)
+  # Debian 12's QEMU cannot do without GStreamer's libraries, but needs none of its plugins.
+  # shellcheck disable=SC2086
+  ! chroot "$root" apt-get install --simulate --no-install-recommends /var/tmp/intarsia.deb $recommended |
+    grep -E '^Inst .*(gtk|mesa|llvm|gstreamer1.0-plugins)' || fail "the package pulls in desktop libraries"
   chroot "$root" apt-get install -qq --no-install-recommends /var/tmp/intarsia.deb
   check_installation /usr
+  chroot "$root" su - someone -c 'intarsia doctor' | grep -E '^ok +backend ' || fail "the dependencies lack a part of the VM"
   grep -q libvirt-qemu.d/intarsia "$root/etc/apparmor.d/local/abstractions/libvirt-qemu"
   chroot "$root" apt-get install -qq --reinstall /var/tmp/intarsia.deb
   grep -qx '# modified' "$root/etc/intarsia/nightly.toml"

@@ -10,6 +10,7 @@ trap '[ -z "$container" ] || { kill "$container"; wait "$container" || :; }; rm 
 trap 'exit 130' INT TERM
 
 packages=systemd-sysv,dbus,curl,e2fsprogs,libvirt-daemon-system,libvirt-clients,qemu-system-x86,qemu-utils,rpm
+packages=$packages,iproute2,busybox-static,kmod,python3,linux-image-cloud-amd64
 mmdebstrap --quiet --variant=minbase --include=$packages bookworm "$root"
 cp "$1" "$root/root/old.deb"
 cp "$2"/intarsia_*.deb "$root/root/new.deb"

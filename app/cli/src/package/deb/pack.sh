@@ -15,19 +15,22 @@ mkdir root/usr/sbin
 ln -s ../lib/intarsia/umount.sh root/usr/sbin/umount.fuse.intarsia
 architecture=$(dpkg --print-architecture)
 case $architecture in
-arm64) qemu='qemu-efi-aarch64, qemu-system-arm' ;;
-*) qemu='ovmf, qemu-system-x86' ;;
+arm64) qemu=qemu-system-arm firmware=qemu-efi-aarch64 ;;
+*) qemu=qemu-system-x86 firmware=ovmf ;;
 esac
-# QEMU is only suggested, because its own recommendations include GTK, Mesa and GStreamer.
+# apt installs the first available alternative, unless one is installed. A host that boots its own kernel must not get another, and
+# Debian's versioned kernels provide no common name, so an initramfs generator or GRUB stands for them.
+kernel="linux-image-cloud-$architecture | linux-image-virtual | linux-image-generic | linux-image | linux-initramfs-tool | grub-common"
+vm="$qemu | pve-qemu-kvm, $kernel, busybox-static | busybox, kmod, python3"
 cat >root/DEBIAN/control <<END
 Package: intarsia
 Version: $2
 Architecture: $architecture
 Maintainer: The Intarsia project
 Installed-Size: $(du -sk root/usr | cut -f 1)
-Depends: libc6 (>= $(sh "$here/../glibc.sh" "$1")), e2fsprogs
-Recommends: ca-certificates, fdisk, fuse3, iproute2, openssh-client, openssl
-Suggests: cockpit, libvirt-clients, $qemu, qemu-utils, rclone
+Depends: libc6 (>= $(sh "$here/../glibc.sh" "$1")), e2fsprogs, iproute2, $vm
+Recommends: ca-certificates, fdisk, fuse3, openssh-client, openssl
+Suggests: cockpit, libvirt-clients, $firmware, qemu-utils, rclone
 Section: utils
 Priority: optional
 Description: deduplicating library for virtual machine images

@@ -8,8 +8,15 @@ here=$(dirname -- "$0")
 id=8470
 store=var/lib/intarsia
 name=localhost/intarsia:$2
+architecture=$(dpkg --print-architecture)
+case $architecture in
+arm64) qemu=qemu-system-arm ;;
+*) qemu=qemu-system-x86 ;;
+esac
+vm=$qemu,linux-image-cloud-$architecture,busybox-static,kmod,python3,e2fsprogs
 
-mmdebstrap --quiet --variant=essential --include=ca-certificates \
+# The VM that opens images gets its own initramfs, so the kernel needs none.
+INITRD=No mmdebstrap --quiet --variant=essential --include="ca-certificates,$vm" \
   --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/info/*' \
   --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-include=/usr/share/doc/*/copyright' \
   --customize-hook="echo intarsia:x:$id:$id:Intarsia:/tmp:/bin/sh >>\"\$1/etc/passwd\"" \

@@ -21,10 +21,15 @@ License: See /usr/share/doc/intarsia/copyright
 AutoReqProv: no
 Requires: glibc >= %{glibc_version}
 Requires: coreutils, diffutils, e2fsprogs, findutils, gawk, grep, sed, util-linux
+# The VM that opens images. Each flavor of the kernel provides kernel-uname-r, so a host keeps its own; Suggests decides for others.
+Requires: iproute, kernel-uname-r, kmod, python3, qemu-kvm-core
+Suggests: kernel-core
+# RHEL has it only in EPEL.
+Recommends: busybox
 Requires(post): coreutils, grep, sed
 Requires(preun): coreutils, grep, sed
-Recommends: ca-certificates, fuse3, iproute, openssh-clients, openssl
-Suggests: cockpit, libvirt-client, qemu-img, qemu-kvm-core, rclone
+Recommends: ca-certificates, fuse3, openssh-clients, openssl
+Suggests: cockpit, libvirt-client, qemu-img, rclone
 %ifarch aarch64
 Suggests: edk2-aarch64
 %else
