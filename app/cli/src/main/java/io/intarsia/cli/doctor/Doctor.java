@@ -7,6 +7,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.maintain.backend.vm.SmallVm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     checks.put("qemu-img", QemuChecks::imageTool);
     checks.put("firmware", QemuChecks::firmware);
     checks.put("shares", QemuChecks::shares);
+    checks.put("backend", () -> QemuChecks.backend(SmallVm::requireInstalled));
     checks.put("libvirt", new LibvirtCheck(virsh, directories())::run);
     checks.put("security", SystemChecks::securityModule);
     checks.put("server", ServiceChecks::server);

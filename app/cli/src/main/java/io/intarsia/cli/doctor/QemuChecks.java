@@ -6,6 +6,8 @@ import io.intarsia.boot.qemu.Kvm;
 import io.intarsia.boot.qemu.Ovmf;
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.Shares;
+import io.intarsia.bytes.IoAction;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -24,15 +26,14 @@ final class QemuChecks {
     }
     return obstacle == null
         ? Finding.ok("available")
-        : Finding.warning(
-            obstacle.cause() + ", so run and test-boot use slow emulation", obstacle.remedy());
+        : Finding.warning(obstacle.cause() + ", so VMs use slow emulation", obstacle.remedy());
   }
 
   static Finding emulator() throws IOException {
     Emulator emulator = Emulator.ofHost();
     if (!emulator.isInstalled()) {
       return Finding.warning(
-          "QEMU is not installed; run and test-boot need it", emulator.provider().advice());
+          "QEMU is not installed; run, test-boot and edit need it", emulator.provider().advice());
     }
     String found = emulator.program() + ": " + version(emulator.program());
     try {
@@ -43,6 +44,17 @@ final class QemuChecks {
     return HostProgram.exists("ssh")
         ? Finding.ok(found)
         : Finding.warning(found + "; run also needs ssh", HostPackage.SSH.advice());
+  }
+
+  /** {@code requirement} throws if a part of the VM that opens images is missing. */
+  static Finding backend(IoAction requirement) throws IOException {
+    String commands = "edit, put, mount --rw, rebase and patch";
+    try {
+      requirement.run();
+    } catch (LibraryException e) {
+      return Finding.warning(commands + " cannot open images in a VM", Probe.message(e));
+    }
+    return Finding.ok(commands + " have what their VM needs");
   }
 
   static Finding shares() throws IOException {

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Scope {
   ALL(""),
   BACKUP("; this affects only backup and restore"),
-  RUN("; this affects only run and test-boot"),
+  RUN("; this affects only commands that start a VM, such as run and edit"),
   SERVER("");
 
   private final String remark;
@@ -18,7 +18,7 @@ public enum Scope {
   public static Scope of(String check) {
     return switch (check) {
       case "scratch", "qemu-img", "libvirt", "security", "nightly", "test" -> BACKUP;
-      case "kvm", "qemu", "firmware", "shares" -> RUN;
+      case "kvm", "qemu", "firmware", "shares", "backend" -> RUN;
       case "server" -> SERVER;
       default -> ALL;
     };

@@ -4,11 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.cli.doctor.Finding.Status;
+import io.intarsia.library.host.HostPackage;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class QemuChecksTest {
+  @Test
+  void namesThePartThatTheVmLacks() throws IOException {
+    Finding finding = QemuChecks.backend(() -> HostPackage.KMOD.require("no-such-program"));
+    assertThat(finding.status()).isEqualTo(Status.WARNING);
+    assertThat(finding.summary()).contains("patch cannot open images in a VM");
+    assertThat(finding.advice()).matches("no-such-program is not installed; install .*kmod");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "true,  ,          OK,      works with virtiofs or 9p",

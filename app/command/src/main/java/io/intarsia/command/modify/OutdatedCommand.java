@@ -49,7 +49,7 @@ public final class OutdatedCommand extends LibraryCommand {
         "intarsia outdated",
         "intarsia outdated web --exit-code 4",
         "intarsia outdated --unbootable",
-        "sudo intarsia rebase --derived-from debian");
+        "intarsia rebase --derived-from debian");
   }
 
   @Override

@@ -47,9 +47,7 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
       return "sudo " + command;
     }
     String remote = PROGRAM + "--store " + ShellQuoting.of(server) + " " + rest;
-    return host.isEmpty() && type != CommandType.REBASE && type != CommandType.PATCH
-        ? remote
-        : "sudo " + remote;
+    return host.isEmpty() ? remote : "sudo " + remote;
   }
 
   public Alert complete(Alert it) {

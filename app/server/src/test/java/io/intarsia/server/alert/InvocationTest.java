@@ -28,6 +28,6 @@ class InvocationTest {
     assertThat(invocation.complete("intarsia repair")).isEqualTo("sudo intarsia repair");
     assertThat(invocation.complete("intarsia run web")).isEqualTo("sudo intarsia run web");
     assertThat(invocation.complete("intarsia rebase web --onto base"))
-        .isEqualTo("sudo intarsia --store " + URL + " rebase web --onto base");
+        .isEqualTo("intarsia --store " + URL + " rebase web --onto base");
   }
 }

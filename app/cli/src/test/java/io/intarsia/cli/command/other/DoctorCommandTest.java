@@ -43,7 +43,8 @@ class DoctorCommandTest {
   void warnsThatAMissingLibvirtDaemonAffectsBackups() {
     assertThat(doctor().text())
         .containsPattern("warning +libvirt .*not running.*affects only backup and restore")
-        .containsPattern("(ok|warning|skipped) +shares .*--mount");
+        .containsPattern("(ok|warning|skipped) +shares .*--mount")
+        .containsPattern("ok +backend +edit");
     assertThat(doctor("--json").text().replaceAll("\\s", ""))
         .contains("\"name\":\"libvirt\",\"status\":\"warning\",\"affects\":\"backup\"");
   }
