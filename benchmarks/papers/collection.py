@@ -111,14 +111,14 @@ def build(bench, count, sources):
         bench.run(*bench.intarsia(collection.store, "init"))
     for suite in SUITES:
         add_bases(bench, collection, suite, sources)
-    with debian.apt_commands(bench, sync=False) as apt:
+    with debian.apt_commands(bench, sync=False) as (apt, access):
         def derive(image):
-            options = ["--as", image.name, "--message", "install " + image.software, "--chroot"]
+            options = ["--as", image.name, "--message", "install " + image.software, "--chroot", *access]
             install = apt(image.suite, "install", *image.software.split())
             collection.add(image.name + "@1", "derived images", ["edit", image.parent + "@1", *options, "--", *install])
 
         def update(image):
-            options = ["--message", "security updates", "--chroot"]
+            options = ["--message", "security updates", "--chroot", *access]
             collection.add(image.name + "@2", "later versions", ["edit", image.name, *options, "--", *apt(image.suite, "upgrade")])
 
         in_parallel(derive, collection.derived, lambda image: (image.suite, image.file_system))

@@ -125,7 +125,8 @@ class SilentHandler(http.server.SimpleHTTPRequestHandler):
 
 @contextlib.contextmanager
 def apt_commands(bench, sync):
-    """Serves the repositories on loopback. Yields a function that returns the command for running apt-get in an image.
+    """Serves the repositories on loopback. Yields a function that returns the command for running apt-get in an image,
+    and the options of `edit` that let it reach them.
 
     Without `sync`, dpkg's many calls of fsync do nothing, which is faster."""
     handler = functools.partial(SilentHandler, directory=bench.path("packages"))
@@ -138,6 +139,6 @@ def apt_commands(bench, sync):
             return ["sh", "-c", APT_SCRIPT.format(url=url, prologue=prologue, arguments=shlex.join(arguments))]
 
         try:
-            yield command
+            yield command, ["--allow-address", f"127.0.0.1:{server.server_port}"]
         finally:
             server.shutdown()

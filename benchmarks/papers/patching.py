@@ -47,11 +47,11 @@ def table(bench, collection, patches):
         return packages, bench.run(*bench.intarsia(store, "cat", "image:/etc/ssh/sshd_config"))
 
     before, rows = state(original), []
-    with debian.apt_commands(bench, sync=True) as apt:
+    with debian.apt_commands(bench, sync=True) as (apt, access):
         for title, command in patches(functools.partial(apt, base.suite)).items():
             for turn in bench.rounds:
                 store = bench.copy_of(original)
-                bench.time((title, "edit"), bench.intarsia(store, "edit", "image", "--chroot", "--", *command))
+                bench.time((title, "edit"), bench.intarsia(store, "edit", "image", "--chroot", *access, "--", *command))
                 if turn == 0:
                     after = state(store)
                 store = bench.copy_of(original)

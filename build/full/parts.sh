@@ -125,12 +125,11 @@ teams_local() {
 
 # The test also runs the program as 'nobody', who may be unable to read the source tree.
 teams_guide() {
-  once appliance interop/libguestfs/appliance.sh
   once point-release point_release
   once package debian_package
   dpkg-deb -x "$scratch/package/intarsia.deb" "$scratch/unpacked"
-  chmod a+x "$scratch" "$scratch/appliance"
-  INTARSIA_COMMAND=$scratch/unpacked/usr/bin/intarsia LIBGUESTFS_PATH=$scratch/appliance interop/teams/run.sh "$scratch/point-release/debian.raw" guide
+  chmod a+x "$scratch"
+  INTARSIA_COMMAND=$scratch/unpacked/usr/bin/intarsia interop/teams/run.sh "$scratch/point-release/debian.raw" guide
 }
 
 server_disk() {
@@ -336,7 +335,7 @@ part boot/arm64 "$bootstrap cpio:cpio qemu-system-arm:qemu-system-aarch64 qemu-e
   'program interop/boot/arm64.sh' 'program interop/boot/arm64.sh'
 
 part teams/local "$bootstrap osv" 'program interop/teams interop/builders' 'program teams_local'
-part teams/guide "$bootstrap osv guestfs-tools:virt-customize jq:jq kmod:depmod systemd:systemctl" \
+part teams/guide "$bootstrap osv jq:jq" \
   'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
 
 needs="$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl"

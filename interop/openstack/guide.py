@@ -53,7 +53,7 @@ def serve_updates() -> None:
 
 def patch_family(guide: Transcript) -> None:
     serve_updates()
-    guide.paths['intarsia patch'] = 'intarsia patch --advisories osv'
+    guide.paths['intarsia patch'] = 'intarsia patch --advisories osv --allow-address 127.0.0.1:8099'
     guide.masks[re.compile(r'app-[0-9a-f]{8}')] = APP  # Nova chooses the snapshot's ID
     guide.follow('Patching a family')
     guide.paths[APP] = 'app-' + subprocess.check_output('openstack image list --hidden --name app -f value -c ID'.split(), text=True)[:8]

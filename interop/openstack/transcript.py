@@ -6,13 +6,15 @@ from pathlib import Path
 
 ID = re.compile(r'\b[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}\b')
 QUANTITY = re.compile(r'(\d+ min )?[\d.]+ (s|ms|B|KiB|MiB)\b')
+# The guides omit this line, which depends on the host.
+BACK_END = re.compile(r'(?m)^intarsia: opening .*')
 # These commands show the result of work that continues in the background.
 POLLED = re.compile(r'openstack (console log|server|volume) show ')
 # A prompt may name a user, and a command may continue on lines that start with '> '.
 PROMPT = r'(?:\w*\$|\w+#)'
 EXAMPLE = re.compile(rf'(?ms)^({PROMPT}) (.*?)\n(?!> )(.*?)(?=^{PROMPT} |\Z)')
 POLL_SECONDS = 600
-TIMEOUT_SECONDS = 1800
+TIMEOUT_SECONDS = 4 * 3600  # patch may run in an emulated VM
 
 
 class Transcript:
@@ -28,7 +30,7 @@ class Transcript:
         # For each prompt, the words that start its shell.
         self.users: dict[str, list[str]] = {'$': []}
         # Text that varies between runs.
-        self.masks = {ID: 'ID', QUANTITY: 'QUANTITY'}
+        self.masks = {BACK_END: '', ID: 'ID', QUANTITY: 'QUANTITY'}
 
     def follow(self, heading: str, status: int = 0) -> None:
         """Runs a section's sh blocks, and checks its console blocks, whose commands must exit with the status."""

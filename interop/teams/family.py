@@ -11,7 +11,7 @@ MAX_EXTRA_BYTES = 20 << 20
 
 class Family:
     def __init__(self, user: list[str]) -> None:
-        """The user's words start a command as root."""
+        """The user's words precede each command."""
         self.user = user
 
     def intarsia(self, *arguments: str) -> str:

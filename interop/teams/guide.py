@@ -15,6 +15,7 @@ GUIDE = Path(__file__).resolve().parents[2] / 'docs/guides/teams.md'
 IMAGES = {'os': 'debian', 'middleware': 'web', 'app': 'shop'}
 WORK = Path.cwd()
 SERVER = WORK / 'server'
+KVM = Path('/dev/kvm')
 MAIL_SECONDS = 300
 
 
@@ -29,16 +30,15 @@ def start_server() -> tuple[subprocess.Popen[str], str]:
 
 
 def add_client(guide: Transcript, team: str, url: str) -> None:
-    """Adds a team's two prompts. Root's mount namespace hides the server's directory, which 'nobody' cannot enter."""
+    """Adds a team's prompt. Its commands run as 'nobody', who cannot enter the server's directory."""
     token = (SERVER / f'{team}.token').read_text().strip()
-    as_root = ['unshare', '--mount', 'sh', '-c', 'mount -t tmpfs -o ro none "$0" && exec "$@"', str(SERVER)]
-    as_nobody = ['setpriv', '--reuid=nobody', '--regid=nogroup', '--clear-groups']
-    for sign, user, start in ('#', 'root', as_root), ('$', 'nobody', as_nobody):
-        home = WORK / f'{team}-{user}'
-        home.mkdir()
-        shutil.chown(home, user)
-        guide.users[team + sign] = [*start, 'env', f'HOME={home}', f'INTARSIA_STORE={url}', f'INTARSIA_TOKEN={token}']
-        guide.check(f'test -e {SERVER}/store', '', team + sign, status=1)
+    home = WORK / team
+    home.mkdir()
+    shutil.chown(home, 'nobody')
+    groups = f'--groups={KVM.stat().st_gid}' if KVM.exists() else '--clear-groups'
+    as_nobody = ['setpriv', '--reuid=nobody', '--regid=nogroup', groups]
+    guide.users[team + '$'] = [*as_nobody, 'env', f'HOME={home}', f'INTARSIA_STORE={url}', f'INTARSIA_TOKEN={token}']
+    guide.check(f'test -e {SERVER}/store', '', team + '$', status=1)
 
 
 def await_mail(guide: Transcript, mail: MailServer, shown: str) -> None:
@@ -63,11 +63,11 @@ def check_isolation(guide: Transcript) -> None:
     for team, owner in itertools.permutations(IMAGES, 2):
         refusal = f"intarsia: you need 'write' permission on image '{IMAGES[owner]}';\n..."
         for command in 'edit {} -- true', 'default {}@1':
-            guide.check('intarsia ' + command.format(IMAGES[owner]), refusal, team + '#', status=1)
+            guide.check('intarsia ' + command.format(IMAGES[owner]), refusal, team + '$', status=1)
 
 
 def check_rollback(guide: Transcript) -> None:
-    guide.check('intarsia patch debian', '...\ndebian@3 was withdrawn, and there is no newer update; --retry installs it again\n...', 'os#', status=1)
+    guide.check('intarsia patch debian', '...\ndebian@3 was withdrawn, and there is no newer update; --retry installs it again\n...', 'os$', status=1)
     guide.check("intarsia versions debian --json | jq -c 'map(.default)'", '[false,true,false]', 'os$')
 
 
@@ -91,12 +91,10 @@ def follow(guide: Transcript, url: str, mail: MailServer) -> None:
     guide.follow('Passing the updates on')
     check_shop(guide, 'shop')
     for team, image in IMAGES.items():
-        family = Family(guide.users[team + '#'])
+        family = Family(guide.users[team + '$'])
         family.check_release(image)
         family.check_idle_night(image)
 
-    guide.follow('Without root')
-    check_shop(guide, 'shop@3')
     guide.follow('Going back')
     check_rollback(guide)
     assert not guide.remaining(), guide.remaining()

@@ -5,8 +5,8 @@
 #   interop/teams/run.sh DISK guide    as three teams with a server, following docs/guides/teams.md
 #
 # DISK is build 1 of builders/vmdb2.sh. Needs root, loop devices, FUSE, a Debian mirror, and osv.dev or INTARSIA_ADVISORY_MIRROR.
-# INTARSIA_COMMAND names the program. The guide also needs libguestfs, and the user 'nobody' must be able to run the program
-# and to read any LIBGUESTFS_PATH.
+# INTARSIA_COMMAND names the program. For the guide, the user 'nobody' must be able to run it. Without KVM, that user's VMs
+# are emulated, which is slow.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
 disk=$(readlink -f "$1") test=${2:?usage: run.sh DISK local|guide}
