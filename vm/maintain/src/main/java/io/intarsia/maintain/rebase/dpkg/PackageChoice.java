@@ -193,7 +193,7 @@ record PackageChoice(
   }
 
   /** An estimate of apt's changes, ignoring dependencies. */
-  private List<PackageChange> estimatedChanges() {
+  List<PackageChange> estimatedChanges() {
     return matching(key ->
             merges.get(key).takesTheirs()
                 && (ours.installed(key) != null || !theirs.isAutomatic(key)))

@@ -1,12 +1,11 @@
 package io.intarsia.maintain.rebase.rpm;
 
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.maintain.agent.FileStatus;
-import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -55,7 +54,7 @@ final class RpmKernels {
   }
 
   /** Fails if a kernel lacks a boot file that it has in the base. Scriptlets often hide errors. */
-  void requireBootFiles(SystemFiles theirs, ImageFiles root) throws IOException {
+  void requireBootFiles(SystemFiles theirs, InstalledFiles root) throws IOException {
     for (String release : releases) {
       for (String name :
           List.of("vmlinuz-" + release, "initramfs-" + release + ".img", "initrd-" + release)) {
@@ -69,7 +68,7 @@ final class RpmKernels {
   }
 
   /** After the release, an entry's name may have a snapshot number and a boot counter. */
-  private static void requireLoaderEntry(String release, SystemFiles theirs, ImageFiles root)
+  private static void requireLoaderEntry(String release, SystemFiles theirs, InstalledFiles root)
       throws IOException {
     Predicate<String> isEntry =
         Pattern.compile("(.*[-_])?" + Pattern.quote(release) + "(-\\d+)?(\\+[-\\d]+)?\\.(conf|efi)")
@@ -83,7 +82,7 @@ final class RpmKernels {
   }
 
   /** RHEL 7 and SUSE list their kernels in GRUB's menu. */
-  private static void requireGrubEntry(String release, SystemFiles theirs, ImageFiles root)
+  private static void requireGrubEntry(String release, SystemFiles theirs, InstalledFiles root)
       throws IOException {
     List<String> menus = new ArrayList<>(List.of("/boot/grub2/grub.cfg"));
     theirs.children(EFI).keySet().stream()
@@ -91,7 +90,7 @@ final class RpmKernels {
         .forEach(vendor -> menus.add(EFI + "/" + vendor + "/grub.cfg"));
     String kernel = "/vmlinuz-" + release;
     for (String menu : menus) {
-      String text = root.read(menu, MAX_MENU_BYTES);
+      String text = root.text(menu, MAX_MENU_BYTES);
       if (theirs.read(menu).contains(kernel) && text != null && !text.contains(kernel)) {
         throw missing("an entry for " + release + " in " + menu);
       }
@@ -99,15 +98,11 @@ final class RpmKernels {
   }
 
   /** Leaves out empty files, which a full disk leaves behind. */
-  private static List<String> fileNames(ImageFiles root, String directory) throws IOException {
-    List<String> names = new ArrayList<>();
-    for (ImageFiles.Entry entry : root.list(directory)) {
-      if (root.status(directory + "/" + entry.name()) instanceof FileStatus file
-          && file.size() > 0) {
-        names.add(entry.name());
-      }
-    }
-    return names;
+  private static List<String> fileNames(InstalledFiles root, String directory) throws IOException {
+    return root.sizes(directory).entrySet().stream()
+        .filter(file -> file.getValue() > 0)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static LibraryException missing(String what) {

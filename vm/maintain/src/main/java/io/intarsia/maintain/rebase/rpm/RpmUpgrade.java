@@ -178,7 +178,7 @@ public final class RpmUpgrade implements PackageUpgrade {
     }
     corrections.undoRepeatedAppends(mounted.files());
     new MergeApplier(choice.theirs().files()).run(corrections.plan(), mounted.files(), progress);
-    kernels.requireBootFiles(choice.theirs().files(), mounted.files());
+    kernels.requireBootFiles(choice.theirs().files(), InstalledFiles.of(mounted.files()));
     warnings.addAll(corrections.warnings());
   }
 

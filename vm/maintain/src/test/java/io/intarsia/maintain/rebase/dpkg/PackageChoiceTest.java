@@ -2,6 +2,7 @@ package io.intarsia.maintain.rebase.dpkg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.maintain.rebase.StoredSystems;
 import io.intarsia.maintain.rebase.dpkg.DpkgDatabase.Diversion;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import java.nio.file.Path;

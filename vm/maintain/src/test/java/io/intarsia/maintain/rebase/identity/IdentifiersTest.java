@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
+import io.intarsia.maintain.rebase.StoredSystems;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.layout.DiskLayout;
 import io.intarsia.maintain.rebase.layout.GuestSystem;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.rebase.StoredSystems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
