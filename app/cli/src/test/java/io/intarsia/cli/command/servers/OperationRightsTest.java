@@ -918,6 +918,27 @@ class OperationRightsTest {
           user.images().openForServer("machine").close();
           return null;
         });
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
+        "LiveImages.beginEdit(String,ImageReference[])",
+        user -> {
+          user.images().beginEdit("machine");
+          return null;
+        });
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
+        "LiveImages.beforeEachCommit(String,IoAction)",
+        user -> {
+          user.images().beforeEachCommit("machine", () -> {});
+          return null;
+        });
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
+        "LiveImages.distrust(String)",
+        user -> user.images().distrust("machine"));
     addRule(STRANGER, "LiveImages.observe(Supplier)", user -> user.images().observe(List::of));
     addRule(
         OWNER,
