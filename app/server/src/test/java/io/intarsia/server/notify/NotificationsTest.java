@@ -316,7 +316,7 @@ class NotificationsTest {
             Progress.none());
       }
       for (String own : List.of("shop", "blog")) {
-        library.setOwner(own, anna.name());
+        library.setOwner(/* name= */ own, /* owner= */ anna.name());
       }
       for (String readable : List.of("web", "foreign")) {
         library.changeAccess(readable, List.of(new AccessGrant(anna.name(), AccessRight.READ)));

@@ -62,9 +62,8 @@ public record ImageFile(ImageFiles files, String path, int descriptor) implement
 
   public void transferTo(OutputStream out) throws IOException {
     long size = status().size();
-    byte[] chunk;
-    for (long at = 0; at < size && (chunk = read(at, CHUNK_BYTES)).length > 0; at += chunk.length) {
-      out.write(chunk);
+    for (long at = 0; at < size; at += CHUNK_BYTES) {
+      out.write(read(at, CHUNK_BYTES));
     }
   }
 

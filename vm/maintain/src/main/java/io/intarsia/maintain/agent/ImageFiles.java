@@ -64,11 +64,20 @@ public final class ImageFiles {
   }
 
   public boolean isFile(String path) throws IOException {
-    return status(path) instanceof FileStatus status && status.isFile();
+    return type(status(path)) == FileStatus.FILE;
   }
 
   public boolean isDirectory(String path) throws IOException {
-    return status(path) instanceof FileStatus status && status.isDirectory();
+    return type(status(path)) == FileStatus.DIRECTORY;
+  }
+
+  /** The {@link FileStatus#type} of what a path leads to, also through a link; 0 for nothing. */
+  public int targetType(String path) throws IOException {
+    return type(target(path));
+  }
+
+  private static int type(@Nullable FileStatus status) {
+    return status == null ? 0 : status.type();
   }
 
   /** The same path without links, also at its end. */
@@ -81,7 +90,7 @@ public final class ImageFiles {
   /** Sorted by name; empty unless the path is a directory, or a link to one. */
   public List<Entry> list(String path) throws IOException {
     List<Entry> entries = new ArrayList<>();
-    if (target(path) instanceof FileStatus status && status.isDirectory()) {
+    if (targetType(path) == FileStatus.DIRECTORY) {
       for (Reply reply = call(Call.LIST, path); reply.hasMore(); ) {
         String name = reply.path();
         Reply.require(!name.contains("/") && !name.equals(".") && !name.equals(".."));
@@ -120,8 +129,8 @@ public final class ImageFiles {
 
   /** The content of a regular file; null if there is none, or it is too large. */
   public @Nullable String read(String path, int maxBytes) throws IOException {
-    if (!(status(path) instanceof FileStatus status && status.isFile())
-        || status.size() > maxBytes) {
+    FileStatus status = status(path);
+    if (status == null || !status.isFile() || status.size() > maxBytes) {
       return null;
     }
     try (ImageFile file = open(path)) {

@@ -112,7 +112,8 @@ public record SshKeys(String user, List<String> lines) implements Login {
 
   private String home(ImageFiles root, GuestUser account) throws IOException {
     String path = "/" + account.home();
-    if (!(root.target(path) instanceof FileStatus home && home.isDirectory())) {
+    FileStatus home = root.target(path);
+    if (home == null || !home.isDirectory()) {
       throw new LibraryException(
           "the home directory of '"
               + user

@@ -60,7 +60,8 @@ public final class ServedSystem {
         Mount _ = mount(system, live, work.root(), (_, e) -> failure.compareAndSet(null, e))) {
       status = new HostCommand(work.root(), command).run(redirectsOutput);
     }
-    if (failure.get() instanceof Throwable first) {
+    Throwable first = failure.get();
+    if (first != null) {
       throw new LibraryException(String.valueOf(first.getMessage()), first);
     }
     machine.restoreDbus();

@@ -73,7 +73,8 @@ record BootCheck(
 
   /** When files were last added to or removed from the kernels' directory. */
   static FileStatus.@Nullable Time kernelsModified(ImageFiles root) throws IOException {
-    return root.status("/boot") instanceof FileStatus boot ? boot.modified() : null;
+    FileStatus boot = root.status("/boot");
+    return boot == null ? null : boot.modified();
   }
 
   /**
@@ -82,9 +83,10 @@ record BootCheck(
    */
   static boolean isOutdated(ImageFiles root, FileStatus.@Nullable Time before) throws IOException {
     FileStatus.Time changed = kernelsModified(root);
+    FileStatus menu = root.status("/boot/grub/grub.cfg");
     return changed != null
         && !changed.equals(before)
-        && root.status("/boot/grub/grub.cfg") instanceof FileStatus menu
+        && menu != null
         && menu.isFile()
         && changed.isAfter(menu.modified());
   }

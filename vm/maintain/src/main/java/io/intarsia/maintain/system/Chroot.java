@@ -71,7 +71,7 @@ final class Chroot {
     this.kernelOptions = kernelOptions;
     isPrepared = true;
     TemporaryFile.forPackages(files, backend.network().resolvConf(), temporary::add);
-    if (files.target("/bin/sh") instanceof FileStatus shell && shell.isFile()) {
+    if (files.targetType("/bin/sh") == FileStatus.FILE) {
       try (ImageFile file = files.open(files.resolve("/bin/sh"))) {
         byte[] machine = file.read(ELF_MACHINE, Short.BYTES);
         backend.emulate(machine.length == Short.BYTES ? LittleEndian.u16(machine, 0) : 0);

@@ -33,10 +33,9 @@ public final class MachineId {
     this.hadSystemd = hasSystemd();
     this.id = read(ID);
     this.dbusId = read(DBUS_ID);
+    FileStatus dbus = files.status(DBUS_ID);
     this.dbusLink =
-        files.status(DBUS_ID) instanceof FileStatus status && status.isLink()
-            ? files.call(Call.READLINK, DBUS_ID).path()
-            : null;
+        dbus != null && dbus.isLink() ? files.call(Call.READLINK, DBUS_ID).path() : null;
   }
 
   private boolean hasSystemd() throws IOException {

@@ -48,7 +48,8 @@ record MountedBootDevice(ImageFiles root, String bootDirectory) implements BootD
     String inBoot = "/" + path.replaceFirst("^.*/@?boot/", "");
     for (String each : List.of(bootDirectory + inBoot, "/boot" + inBoot, "/" + path)) {
       String raw = RawText.encode(each).replaceAll("/+", "/");
-      if (root.target(raw) instanceof FileStatus file && (file.isFile() || file.isDirectory())) {
+      int type = root.targetType(raw);
+      if (type == FileStatus.FILE || type == FileStatus.DIRECTORY) {
         return root.resolve(raw);
       }
     }

@@ -29,7 +29,7 @@ public final class ReplacedFile {
   /** Keeps the owner, mode and attributes of the old file, but not its times. */
   public static void write(ImageFiles files, String path, Content content) throws IOException {
     String directory = ImageFiles.parent(path);
-    if (!(files.target(directory + "/") instanceof FileStatus parent && parent.isDirectory())) {
+    if (files.targetType(directory + "/") != FileStatus.DIRECTORY) {
       throw new LibraryException(RawText.decode(directory) + " is not a directory in the image");
     }
     FileStatus old = files.status(path);

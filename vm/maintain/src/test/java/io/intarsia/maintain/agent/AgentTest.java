@@ -164,7 +164,7 @@ class AgentTest {
         values[i] =
             random.nextInt(8) == 0
                 ? new byte[random.nextInt(9)]
-                : random.nextLong(-5, 2) << random.nextInt(2) * 40;
+                : random.nextLong(-5, 2) << (random.nextInt(2) * 40);
       }
       ByteBuffer message = AgentChannel.encode(List.of(values));
       message.put(random.nextInt(message.limit()), (byte) random.nextInt());

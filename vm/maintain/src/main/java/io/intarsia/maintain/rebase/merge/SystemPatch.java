@@ -66,7 +66,8 @@ final class SystemPatch {
 
   /** Removes a file or an empty directory. A missing path is not an error. */
   void remove(String path) throws IOException {
-    if (hasParent(path) && files.status(path) instanceof FileStatus status) {
+    FileStatus status = hasParent(path) ? files.status(path) : null;
+    if (status != null) {
       files.attempt(new int[] {ENOTEMPTY}, status.isDirectory() ? Call.RMDIR : Call.UNLINK, path);
     }
   }

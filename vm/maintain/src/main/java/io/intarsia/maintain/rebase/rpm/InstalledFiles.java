@@ -21,7 +21,8 @@ interface InstalledFiles {
       public Map<String, Long> sizes(String directory) throws IOException {
         Map<String, Long> sizes = new HashMap<>();
         for (ImageFiles.Entry entry : files.list(directory)) {
-          if (files.status(directory + "/" + entry.name()) instanceof FileStatus file) {
+          FileStatus file = files.status(directory + "/" + entry.name());
+          if (file != null) {
             sizes.put(entry.name(), file.size());
           }
         }
