@@ -15,7 +15,7 @@ flyway=$(git -C "$home" show "$1:pom.xml" | sed -n 's|.*<flyway.version>\(.*\)</
   (cd "$home" && ./mvn -q -N dependency:copy "-Dartifact=org.flywaydb:flyway-core:$flyway" "-DoutputDirectory=$out")
 libraries=$(find "$out" "${LIBRARIES:-$home/app/cli/target/program/app}" -name '*.jar' ! -name 'intarsia-*' | paste -s -d :)
 
-git -C "$home" archive "$1" | tar -x -C "$out/sources" --exclude=benchmarks --exclude=examples --wildcards '*/src/main/*'
+git -C "$home" archive "$1" | tar -x -C "$out/sources" --exclude=benchmarks --exclude=build/testing --exclude=examples --wildcards '*/src/main/*'
 find "$out/sources" -name '*.java' -path '*/src/main/java/*' >"$out/files"
 "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Xms1g -nowarn -proc:none -cp "$libraries" -d "$out/classes" "@$out/files"
 find "$out/sources" -path '*/src/main/resources' -exec cp -r {}/. "$out/classes" \;

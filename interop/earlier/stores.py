@@ -390,6 +390,19 @@ def groups_and_sizes(store):
     store.expect_live('data')
 
 
+@fixture('16', '311ff47dd')
+def trust(store):
+    store.init()
+    store('checkin second.qcow2 kept --keep-file', 'config access.default read', 'clone web@1 vm')
+    store.write('vm', 1)
+    store('commit vm booted', 'checkin second.raw app --derived-from booted')
+    image = store.upload_to_openstack()
+    store.has_records(12)
+    for name in 'kept', 'booted', 'app', image:
+        store.expect_versions(name, 1)
+    store.expect('checkout kept OUT --original', 'log --json')
+
+
 def write(name, builds):
     commit, fill = FIXTURES[name]
     program = builds / commit / 'intarsia'
