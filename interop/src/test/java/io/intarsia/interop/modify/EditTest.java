@@ -460,6 +460,7 @@ class EditTest {
     byte[] list = cli.good("cat", "list:/list");
     String sha256 = Tool.run("sha256sum", other.resolve("list")).text().substring(0, 64);
     cli.good("clone", "put", "put-live");
+    cli.good("put", "put-live:/etc/copy", sha256); // a second one keeps the trust too
     cli.good("put", "put-live:/etc/os-release", sha256);
     cli.refused("no stored file was found", "put", "put-live:/etc/x", "0".repeat(64));
     cli.good("commit", "put-live");

@@ -15,6 +15,7 @@ import io.intarsia.library.live.OrphanedOverlay;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.Closeable;
 import java.io.IOException;
@@ -240,11 +241,11 @@ public final class LiveImages implements LiveService {
       EditMark mark = directory.editMark(live);
       VersionTrust trust = mark.read();
       if (trust == null) {
-        ImageReference base = disk.disk().hasWrites() ? null : exactBase(records().find(name));
+        VersionDetails base = disk.disk().hasWrites() ? null : exactBase(records().find(name));
         if (base == null) {
           return;
         }
-        trust = library.show(base).knownTrust();
+        trust = base.knownTrust();
       }
       for (ImageReference version : merged) {
         trust = trust.and(library.show(version).knownTrust());
@@ -263,20 +264,28 @@ public final class LiveImages implements LiveService {
   /** Why the caller does not trust the content of a live image, as a clause; null if they do. */
   public @Nullable String distrust(String name) throws IOException {
     LiveRecord live = records().find(name);
-    boolean isWrittenByOthers =
-        directory.editMark(live).read() == null && LiveDirectory.hasWrites(directory.of(live));
-    ImageReference base = isWrittenByOthers ? null : exactBase(live);
-    return base == null
-        ? VersionTrust.of(VersionTrust.Source.GUEST).reason()
-        : library.show(base).distrust();
+    VersionTrust marked = directory.editMark(live).read();
+    boolean isWrittenByOthers = marked == null && LiveDirectory.hasWrites(directory.of(live));
+    VersionDetails base = isWrittenByOthers ? null : exactBase(live);
+    if (base == null) {
+      return VersionTrust.of(VersionTrust.Source.GUEST).reason();
+    }
+    VersionTrust trust = marked == null ? base.knownTrust() : base.knownTrust().and(marked);
+    return trust.equals(base.knownTrust()) ? base.distrust() : trust.reason();
   }
 
-  /** The version that backs a live image; null if none does, or an automatic commit differs. */
-  private static @Nullable ImageReference exactBase(LiveRecord live) {
+  /**
+   * The version that backs a live image. Null if none does, if an automatic commit differs, or if
+   * its name has come to mean other data.
+   */
+  private @Nullable VersionDetails exactBase(LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
-    return base == null || live.hasAutomaticCommit()
-        ? null
-        : new ImageReference(base.image(), Math.toIntExact(base.version()));
+    if (base == null || live.hasAutomaticCommit()) {
+      return null;
+    }
+    VersionDetails version =
+        library.show(new ImageReference(base.image(), Math.toIntExact(base.version())));
+    return version.summary().id().equals(base.id()) ? version : null;
   }
 
   /** Creates a temporary live image of one disk of a version; null selects its only disk. */

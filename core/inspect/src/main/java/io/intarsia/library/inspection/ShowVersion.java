@@ -61,7 +61,7 @@ public record ShowVersion(Workspace workspace) {
         attachments(image),
         file(manifest),
         trust,
-        trust.isTrustedBy(workspace.permissions().principal().name()));
+        workspace.permissions().principal().trusts(trust));
   }
 
   private VersionDetails.@Nullable FileDetails file(Fingerprint manifest) throws IOException {

@@ -105,7 +105,7 @@ final class Offering {
   /** The name of another user may belong to somebody else at the receiver. */
   private VersionTrust trust() throws IOException {
     VersionTrust trust = new RecordedTrust(workspace, catalog).of(version.id());
-    return trust.isUntrustedByAll() || trust.isTrustedBy(workspace.permissions().principal().name())
+    return trust.isUntrustedByAll() || workspace.permissions().principal().trusts(trust)
         ? trust
         : VersionTrust.of(VersionTrust.Source.OTHER_USERS);
   }

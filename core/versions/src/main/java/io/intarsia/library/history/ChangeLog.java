@@ -14,7 +14,6 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
-import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
@@ -170,14 +169,7 @@ public final class ChangeLog {
   /** Reads a record; null if it is damaged, which {@code verify} reports. */
   private @Nullable VersionRecord record(long number) throws IOException {
     try {
-      var decoded = workspace.decodedRecords();
-      return decoded.get(
-          number,
-          () -> {
-            byte[] kept = catalog.record(number);
-            return VersionRecordCodec.decode(
-                kept == null ? workspace.records().read(number) : kept);
-          });
+      return workspace.decodedRecord(catalog, number);
     } catch (StoreException e) {
       return null;
     }

@@ -1,5 +1,7 @@
 package io.intarsia.library.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -7,20 +9,24 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.cloud.CloudNotes;
-import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.record.VersionRecord;
-import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.record.VersionTrust.Source;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.StoreException;
+import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,18 +45,75 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
   /** The temporary live images of the releases that recorded no trust. */
   private static final Pattern EDIT = Pattern.compile("(edit|rebase|update)-.+-[0-9a-f]{8}");
 
+  /** How these releases began the message of a VM backup. */
+  private static final String BACKUP = "backup of the VM ";
+
+  private static final String FACT = "trust-1";
+
+  /** Deciding fewer versions is cheaper than saving the results. */
+  private static final int MIN_VERSIONS_TO_SAVE = 16;
+
+  /** A version's trust, apart from that of the inputs which are listed. */
+  private record Step(Version version, VersionTrust own, List<VersionId> inputs) {}
+
   /** The version may have been removed. */
   public VersionTrust of(VersionId id) throws IOException {
-    VersionTrust trust = VersionTrust.ADMINISTRATOR;
+    List<Step> steps;
+    try {
+      steps = steps(id);
+    } catch (DamagedException e) {
+      DebugLog.ignored("a damaged record leaves the trust of a version in doubt", e);
+      return VersionTrust.UNKNOWN;
+    }
+    Map<VersionId, VersionTrust> decided = new HashMap<>();
+    for (Step step : steps) {
+      VersionTrust trust = step.own;
+      for (VersionId input : step.inputs) {
+        trust = trust.and(VersionTrust.orUnknown(decided.get(input)));
+      }
+      decided.put(step.version.id(), trust);
+    }
+    if (steps.size() >= MIN_VERSIONS_TO_SAVE) {
+      save(steps, decided);
+    }
+    return VersionTrust.orUnknown(decided.get(id));
+  }
+
+  /** The version and the ancestors on which its trust depends, oldest first. */
+  private List<Step> steps(VersionId id) throws IOException {
+    List<Step> steps = new ArrayList<>();
     Set<VersionId> seen = new HashSet<>();
-    Deque<VersionId> inputs = new ArrayDeque<>(List.of(id));
-    while (!inputs.isEmpty() && !trust.isUntrustedByAll()) {
-      VersionId next = inputs.remove();
-      if (seen.add(next)) {
-        trust = trust.and(own(next, inputs));
+    for (Deque<VersionId> queue = new ArrayDeque<>(List.of(id)); !queue.isEmpty(); ) {
+      VersionId next = queue.remove();
+      Version version = seen.add(next) ? catalog.version(next) : null;
+      if (version != null) {
+        List<VersionId> inputs = new ArrayList<>();
+        VersionTrust own = own(version, inputs);
+        steps.add(new Step(version, own, own.isUntrustedByAll() ? List.of() : inputs));
+        queue.addAll(steps.getLast().inputs);
       }
     }
-    return trust;
+    steps.sort(Comparator.comparingLong(step -> step.version.recordNumber()));
+    return steps;
+  }
+
+  private void save(List<Step> steps, Map<VersionId, VersionTrust> decided) throws IOException {
+    DerivedFacts facts = workspace.facts();
+    for (Step step : steps) {
+      VersionTrust trust = VersionTrust.orUnknown(decided.get(step.version.id()));
+      String fact = step.version.recordNumber() + " " + trust.source() + " " + trust.user();
+      facts.put(Fingerprint.read(step.version.manifest(), 0), FACT, fact.getBytes(UTF_8));
+    }
+    facts.save();
+  }
+
+  /** Null if nothing is saved for this version; others may have the same manifest. */
+  private @Nullable VersionTrust saved(Version version) throws IOException {
+    byte[] fact = workspace.facts().find(Fingerprint.read(version.manifest(), 0), FACT);
+    String[] words = fact == null ? null : new String(fact, UTF_8).split(" ", 3);
+    return words != null && words[0].equals(Long.toString(version.recordNumber()))
+        ? new VersionTrust(Source.valueOf(words[1]), words[2])
+        : null;
   }
 
   /** The trust that the user can have in the disks of an image manifest, from any version. */
@@ -61,8 +124,7 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
       if (trust.equals(VersionTrust.ADMINISTRATOR)) {
         return trust;
       }
-      if (best.isUntrustedByAll()
-          || trust.isTrustedBy(workspace.permissions().principal().name())) {
+      if (best.isUntrustedByAll() || workspace.permissions().principal().trusts(trust)) {
         best = trust;
       }
     }
@@ -70,16 +132,13 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
   }
 
   /** Adds to {@code inputs} the versions whose trust is not yet part of the result. */
-  private VersionTrust own(VersionId id, Deque<VersionId> inputs) throws IOException {
-    Version version = catalog.version(id);
-    VersionRecord entry = version == null ? null : read(version.recordNumber());
-    if (version == null
-        || entry == null
-        || !(entry.change() instanceof CatalogChange.VersionAdded added)
-        || !added.id().equals(id)) {
+  private VersionTrust own(Version version, List<VersionId> inputs) throws IOException {
+    VersionRecord entry = read(version.recordNumber());
+    if (!(entry.change() instanceof CatalogChange.VersionAdded added)
+        || !added.id().equals(version.id())) {
       return VersionTrust.UNKNOWN; // its record was lost
     }
-    VersionTrust recorded = entry.trust();
+    VersionTrust recorded = entry.trust() == null ? saved(version) : entry.trust();
     if (recorded != null) {
       return recorded;
     }
@@ -96,6 +155,9 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
         || RECOVERED.equals(added.message())) {
       return VersionTrust.UNKNOWN;
     }
+    if (Objects.requireNonNullElse(added.message(), "").startsWith(BACKUP)) {
+      return VersionTrust.of(Source.BACKUP);
+    }
     if (added.derivedFrom() != null) {
       inputs.add(added.derivedFrom());
     }
@@ -108,13 +170,11 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
     return name.equals("root") ? VersionTrust.ADMINISTRATOR : VersionTrust.ofUser(name);
   }
 
-  /** Raw is the format of raw files, but also that of all commits and backups. */
-  private VersionTrust ofRawDisk(Version version, Deque<VersionId> inputs) throws IOException {
+  /** Raw is the format of raw files, but also that of all commits. */
+  private VersionTrust ofRawDisk(Version version, List<VersionId> inputs) throws IOException {
     CatalogChange.LiveCreated live = committedLiveImage(version);
     if (live == null) {
-      return version.derivedFrom() == null && isPlainDisk(version)
-          ? VersionTrust.ADMINISTRATOR
-          : VersionTrust.UNKNOWN;
+      return version.derivedFrom() == null ? VersionTrust.ADMINISTRATOR : VersionTrust.UNKNOWN;
     }
     if (live.base() == null || !EDIT.matcher(live.name()).matches()) {
       return VersionTrust.of(Source.GUEST);
@@ -135,20 +195,7 @@ public record RecordedTrust(Workspace workspace, Catalog catalog) {
     return null;
   }
 
-  /** A backup has its VM's definition attached. */
-  private boolean isPlainDisk(Version version) throws IOException {
-    try {
-      ImageManifest image =
-          ImageManifest.get(workspace.objects(), Fingerprint.read(version.manifest(), 0));
-      return image.disks().size() == 1 && image.attachments() == null;
-    } catch (StoreException e) {
-      DebugLog.ignored("cannot tell whether a removed or damaged version is a backup", e);
-      return false;
-    }
-  }
-
   private VersionRecord read(long number) throws IOException {
-    byte[] kept = catalog.record(number);
-    return VersionRecordCodec.decode(kept == null ? workspace.records().read(number) : kept);
+    return workspace.decodedRecord(catalog, number);
   }
 }

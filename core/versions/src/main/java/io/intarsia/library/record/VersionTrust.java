@@ -47,10 +47,6 @@ public record VersionTrust(Source source, String user) {
     return source != Source.ADMINISTRATOR && source != Source.USER;
   }
 
-  public boolean isTrustedBy(String caller) {
-    return source == Source.ADMINISTRATOR || equals(ofUser(caller));
-  }
-
   /** The trust of a version that is made from both. It is never higher than either. */
   public VersionTrust and(VersionTrust other) {
     if (isUntrustedByAll() || other.source == Source.ADMINISTRATOR || equals(other)) {

@@ -40,6 +40,12 @@ public record Principal(String name, Set<String> groups, boolean administrator, 
     return administrator ? VersionTrust.ADMINISTRATOR : VersionTrust.ofUser(name);
   }
 
+  /** A limited token or SSH key may have been lent to someone who does not trust its account. */
+  public boolean trusts(VersionTrust version) {
+    return version.equals(VersionTrust.ADMINISTRATOR)
+        || (!isLimited() && version.equals(VersionTrust.ofUser(name)));
+  }
+
   /** The user who runs this process. */
   public static Principal ofProcess() {
     return new Principal(System.getProperty("user.name", ""));

@@ -1,7 +1,6 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.IoFunction;
-import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.catalog.Catalog;
@@ -16,6 +15,7 @@ import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
@@ -227,9 +227,14 @@ public final class Workspace implements AutoCloseable {
     return read(cache::of);
   }
 
-  /** The records that reports have decoded, by number. */
-  public RecentlyUsed<Long, VersionRecord> decodedRecords() {
-    return cache.records;
+  /** A record that the catalog has applied. Recently decoded ones are cached. */
+  public VersionRecord decodedRecord(Catalog current, long number) throws IOException {
+    return cache.records.get(
+        number,
+        () -> {
+          byte[] kept = current.record(number);
+          return VersionRecordCodec.decode(kept == null ? records().read(number) : kept);
+        });
   }
 
   /**

@@ -53,7 +53,8 @@ public record PutFile(Systems systems) {
             found.file().path());
     String live = target.image().name();
     Consumer<String> warnings = systems.options().warnings();
-    try (WritableDisk _ = systems.images().open(live)) { // reports who else is using it
+    systems.images().beginEdit(live); // opening it first would count as a guest's use
+    try (WritableDisk _ = systems.images().open(live)) { // keeps others out
       OpenSystem system = systems.open(live, Systems.Scope.ofPart(target.partition(), null));
       try (system) {
         ReplacedFile.write(

@@ -32,6 +32,7 @@ public final class WritableSystem implements Closeable {
   public static WritableSystem mount(
       Systems systems, String live, @Nullable String part, Path directory) throws IOException {
     Consumer<String> warnings = systems.options().warnings();
+    systems.images().beginEdit(live); // opening it first would count as a guest's use
     return Cleanup.orClose(cleanup -> {
       WritableDisk disk = cleanup.add(systems.images().open(live));
       OpenSystem system =

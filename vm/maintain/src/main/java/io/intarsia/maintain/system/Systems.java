@@ -84,7 +84,7 @@ public record Systems(LibraryServices library, LiveImages images, BackendOptions
     images.beginEdit(disk.live(), merged.toArray(ImageReference[]::new));
     String distrust = images.distrust(disk.live());
     for (ImageReference other : merged) {
-      String reason = distrust == null ? library.distrust(other) : null;
+      String reason = library.distrust(other);
       distrust = reason == null ? distrust : other + " is merged into it, and " + reason;
     }
     return Backends.open(disk, base(disk.live()).name(), distrust, options, runsPrograms);

@@ -8,6 +8,8 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.VersionId;
 import io.intarsia.cli.Deployment;
 import io.intarsia.cli.Deployment.Setting;
 import io.intarsia.cli.DiskScript;
@@ -15,9 +17,12 @@ import io.intarsia.cli.Run;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.backup.BackupDescription;
+import io.intarsia.library.backup.BackupDescription.Consistency;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.cloud.CloudNotes;
+import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
@@ -29,15 +34,20 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
+import io.intarsia.remote.client.ClientClones;
+import io.intarsia.remote.protocol.Operations;
 import io.intarsia.store.RecordLog;
 import io.intarsia.testing.Privilege;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +75,11 @@ class VersionTrustTest {
   @TempDir Path home = Path.of("");
 
   private final Random random = new Random(1);
+
+  @SuppressWarnings("NullAway.Init")
   private Deployment deployment;
+
+  @SuppressWarnings("NullAway.Init")
   private LocalServices store;
 
   @FunctionalInterface
@@ -105,7 +119,7 @@ class VersionTrustTest {
             "upload@1",
             to -> checkIn(ROOT, request(to).trust(CLOUD).notes(List.of(CloudNotes.upload("1")))),
             CLOUD),
-        new Way("backup@1", this::backUp, BACKUP, UNKNOWN),
+        new Way("backup@1", this::backUp, BACKUP),
         // Live images
         new Way("booted@1", to -> commit(to, "base@1", "guest"), GUEST),
         new Way("restored@1", to -> commit(to, "backup@1", "guest"), GUEST),
@@ -202,6 +216,82 @@ class VersionTrustTest {
       run(onTheHost());
       removeTrustFromRecords(home.resolve("store"));
       check(onTheHost(), Way::fromLog);
+
+      host("remove base@1 --purge", "remove pushed@1 --purge", "gc", "gc");
+      check(
+          onTheHost().stream().filter(way -> !way.version().matches("(base|pushed)@1")).toList(),
+          Way::fromLog);
+    }
+  }
+
+  @Test
+  void aLongAncestryIsDecidedOnce() throws Exception {
+    try (Deployment _ = start(Setting.PLAIN)) {
+      List<Way> ways = new ArrayList<>();
+      ways.add(new Way("web@1", to -> checkIn(ROOT, request(to)), ADMINISTRATOR));
+      for (int i = 2; i <= 20; i++) {
+        Principal user = i == 10 ? ANNA : ROOT;
+        ways.add(new Way("web@" + i, to -> edit(user, to, to), i < 10 ? ADMINISTRATOR : BY_ANNA));
+      }
+      run(ways.subList(0, 1));
+      host("access web --grant anna.test:write");
+      run(ways.subList(1, ways.size()));
+      removeTrustFromRecords(home.resolve("store"));
+      assertThat(recordsReadFor("web", 20)).isGreaterThan(40);
+      assertThat(recordsReadFor("web", 20)).isEqualTo(1);
+      assertThat(recordsReadFor("web", 9)).isEqualTo(1);
+      check(ways, Way::trust);
+    }
+  }
+
+  @Test
+  void aLentTokenDoesNotTrustItsAccount() throws Exception {
+    var lent = new Principal(ANNA.name(), Set.of(), false, new AtMost(AccessRight.READ, Set.of()));
+    try (Deployment _ = start(Setting.PLAIN)) {
+      run(onTheHost().subList(0, 2));
+      try (LocalServices opened = LocalServices.of(deployment.open());
+          LocalServices library = opened.forUser(lent)) {
+        assertThat(library.distrust(ref("base@1"))).isNull();
+        assertThat(library.distrust(ref("anna@1"))).contains(ANNA.name());
+        assertThat(library.transfer().offer(ref("anna@1")).version().trust()).isEqualTo(OTHERS);
+      }
+    }
+  }
+
+  @Test
+  void aClientsCloneGainsNoTrustFromAnImageThatTakesTheNameOfItsBase() throws Exception {
+    try (Deployment _ = start(Setting.PLAIN)) {
+      run(onTheHost().subList(0, 2));
+      try (Library client = client();
+          LiveImages images = new LiveImages(client)) {
+        images.create("vm", ref("anna@1"), null, null);
+      }
+      host("rename anna former", "rename base anna");
+      try (Library client = client();
+          LiveImages images = new LiveImages(client)) {
+        images.beginEdit("vm");
+        assertThat(images.distrust("vm")).isNotNull();
+      }
+    }
+  }
+
+  private Library client() throws IOException {
+    return ClientClones.of(LocalServices.of(deployment.open()), home.resolve("client"), _ -> {});
+  }
+
+  /** How many records a new process reads to decide the trust of a version. */
+  private int recordsReadFor(String image, int number) throws IOException {
+    try (Workspace workspace = new Workspace(home.resolve("store"))) {
+      Catalog catalog = workspace.catalog();
+      AtomicInteger reads = new AtomicInteger();
+      InvocationHandler counting =
+          (_, method, arguments) -> {
+            reads.addAndGet(method.getName().equals("record") ? 1 : 0);
+            return method.invoke(catalog, arguments);
+          };
+      new RecordedTrust(workspace, Operations.proxy(Catalog.class, counting))
+          .of(new VersionId(Objects.requireNonNull(catalog.image(image)).id(), number));
+      return reads.get();
     }
   }
 
@@ -293,7 +383,9 @@ class VersionTrustTest {
     var machine =
         new GivenMachine(List.of(disk), List.of(new Attachment("domain.xml", noise())), null);
     try (LocalServices library = store.forUser(ROOT)) {
-      library.checkIn(machine, CheckInRequest.builder(image).build(), Progress.none());
+      String message = new BackupDescription("vm", Consistency.OFF, false, "").message();
+      library.checkIn(
+          machine, CheckInRequest.builder(image).message(message).build(), Progress.none());
     }
   }
 
@@ -327,8 +419,10 @@ class VersionTrustTest {
         images.beginEdit(live.name(), ref(bases[0]), parent);
       }
       write(images, live.name());
+      String distrust = images.distrust(live.name());
       images.commit(
           live.name(), new CommitRequest(image, null, parent, false, null), Progress.none());
+      assertThat(distrust == null).isEqualTo(library.distrust(ref(image)) == null);
     }
   }
 
