@@ -56,6 +56,8 @@ parse() {
 # others and uses less memory.
 start() {
   parse "$@"
+  # If standard input is closed, the first file that the JVM opens would take its place.
+  [ -e /proc/self/fd/0 ] || [ ! -e /proc/self ] || exec </dev/null
   # Every command works with either cache: a wrong guess only costs time.
   case $command_word:$store_word in
   *.toml | nightly:*) aot=cluster.aot ;;

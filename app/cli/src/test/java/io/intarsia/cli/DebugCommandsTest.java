@@ -140,7 +140,7 @@ class DebugCommandsTest {
     assertThat(run(1, "cat web:/sesame-missing").err()).contains("sesame");
     run(0, "edit web -- cp sesame-name sesame-copy");
     run(1, "edit web -- sh -c", "grep -q sesame-content sesame-name && exit 9");
-    assertLogged("task ended after \\d+ ms", "started: .*GuestCommand", "exited with status 9");
+    assertLogged("task ended after \\d+ ms", "started: .*HostCommand", "exited with status 9");
   }
 
   private void useServer() throws IOException {

@@ -38,7 +38,7 @@ class OpenSystemTest {
         directory,
         """
         mkdir tree; cd tree; mkdir bin dev etc proc run sys tmp
-        cp "$(command -v busybox)" bin; chroot . /bin/busybox --install -s /bin
+        cp "$(command -v busybox)" bin; for each in $(bin/busybox --list); do test -e bin/$each || ln -s busybox bin/$each; done
         echo NAME=test >etc/os-release; echo 'nameserver 192.0.2.1' >etc/resolv.conf
         """);
   }
@@ -126,6 +126,17 @@ class OpenSystemTest {
   }
 
   @Test
+  void theTemporaryNameServerIsNeverStored() {
+    checkIn();
+
+    cli.good("edit", "base", "--chroot", "--", "sh", "-c", "echo search x >>/etc/resolv.conf");
+    cli.refused(
+        "temporary", "edit", "base", "--chroot", "--", "sed", "-i", "1i# x", "/etc/resolv.conf");
+
+    assertThat(text("/etc/resolv.conf")).isEqualTo("nameserver 192.0.2.1\nsearch x\n");
+  }
+
+  @Test
   void aCommandOnATerminalGetsItsOwn() throws IOException {
     checkIn();
     Path inside = directory.resolve("tree/tmp/script");
@@ -161,6 +172,7 @@ class OpenSystemTest {
         cp -a link/f "$(printf 'caf\\351')"; setfacl -m u:9:r hard; fallocate -l 5000 sized
         { rm sized; chmod 600 /dev/stdin; stat -L -c '%s %h %a' /dev/stdin; } <sized
         for n in $(seq 150); do : >c/b/a-rather-long-name-$n; done; rm c/b/*5
+        mkdir shared; setfacl -d -m g:7:rwx shared; : >shared/f
         chattr +i hard; rm hard 2>/dev/null || lsattr hard | cut -c5; chattr -i hard
         find . -exec touch -h -d @1.5 {} +
         find . ! -type d -printf '%p %y %m %n %U:%G %s %T@ %l\\n' | sort
@@ -170,6 +182,7 @@ class OpenSystemTest {
         """
         cat etc/absolute etc/relative through %s >tmp/seen; echo changed >etc/absolute
         mkdir -p x/y/z; cp -a etc/absolute x/y/z/copy; ln -s ../../../..%1$s x/y/z/moved
+        test "$(stat -c %%s etc/absolute)" = "$(readlink -n etc/absolute | wc -c)"
         cat x/y/z/moved >>tmp/seen; mv x/y/z/moved .; cat moved >>tmp/seen
         """
             .formatted(secret);
@@ -220,6 +233,54 @@ class OpenSystemTest {
     cli.good("commit", "base", "base");
     cli.good("discard", "base");
     assertThat(text("/second")).isEqualTo("2");
+  }
+
+  @Test
+  void unmountingReportsWritesThatAFullStoreHasLost() throws IOException {
+    checkIn();
+    String script =
+        """
+        mkdir small point; mount -t tmpfs -o size=12M none small; cp -a store small
+        export INTARSIA_STORE=$PWD/small/store
+        $0 -q mount base point --rw --background
+        head -c 18000000 /dev/urandom >point/large || true
+        ! $0 umount point 2>errors && ! mountpoint -q point
+        """;
+    Files.writeString(
+        directory.resolve("script"), script.replace("$0", Cli.program(directory) + ""));
+
+    Tool.script(directory, "unshare --mount --propagation slave sh -e script");
+
+    assertThat(directory.resolve("errors")).content().contains("not all changes", "No space left");
+  }
+
+  /** Its own FUSE device spares the test from depending on the mode of the host's. */
+  @Test
+  void anOrdinaryUsersProgramsSetModesAndSeeTheRealOwners() throws IOException {
+    checkIn();
+    String script =
+        """
+        echo new >source; chmod 640 source; install -m 751 source etc/installed; chown 7:8 etc/installed
+        sed -i s/new/newer/ etc/installed; mkdir -m 750 from; cp -a source from; cp -a from copy
+        setfacl -m u:9:r source; stat -c '%u:%g %a' etc/installed copy copy/source >owners
+        """;
+    Files.writeString(directory.resolve("script"), script);
+    Path own = Files.createDirectory(directory.resolve("own"));
+    Tool.script(directory, "chmod 755 .; cp -a store own; chown -R 65534:65534 own");
+
+    Tool.script(
+        own,
+        """
+        unshare --mount --propagation slave sh -ec '
+          mkdir dev; mount -t tmpfs none dev; mknod -m 666 dev/fuse c 10 229; mount --bind dev/fuse /dev/fuse
+          HOME=$PWD XDG_RUNTIME_DIR=$PWD TMPDIR=$PWD setpriv --reuid=65534 --regid=65534 --clear-groups \\
+            --inh-caps=+dac_read_search --ambient-caps=+dac_read_search "$@"
+        ' sh %s --store store edit base -- sh -e %s/script
+        """
+            .formatted(Cli.program(directory), directory));
+
+    assertThat(new String(Cli.at(own.resolve("store")).good("cat", "base:/owners"), UTF_8))
+        .isEqualTo("7:8 751\n0:0 750\n0:0 640\n");
   }
 
   @ParameterizedTest

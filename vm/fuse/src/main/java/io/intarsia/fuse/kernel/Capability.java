@@ -5,6 +5,9 @@ public enum Capability {
   /** Stores POSIX ACLs and applies the umask. */
   POSIX_ACL(1 << 6 | 1 << 20),
 
+  /** Applies the umask, which a default ACL overrides. */
+  DONT_MASK(1 << 6),
+
   /** Resolves forgotten nodes through {@code .} and {@code ..}, as NFS export requires. */
   EXPORT_SUPPORT(1 << 4),
 

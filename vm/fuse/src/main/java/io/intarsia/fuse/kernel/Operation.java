@@ -24,6 +24,7 @@ public enum Operation {
   GETXATTR(22),
   LISTXATTR(23),
   REMOVEXATTR(24),
+  FLUSH(25),
   INIT(26),
   OPENDIR(27),
   READDIR(28),

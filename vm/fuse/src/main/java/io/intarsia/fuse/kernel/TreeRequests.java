@@ -65,7 +65,8 @@ final class TreeRequests implements Requests {
       case ACCESS -> operations.mayAccess(message);
       case FALLOCATE -> operations.allocate(message);
       case LSEEK -> operations.seek(message);
-      case INIT, IOCTL, COPY_FILE_RANGE, UNKNOWN -> throw new ErrnoException(ErrnoException.ENOSYS);
+      case INIT, FLUSH, IOCTL, COPY_FILE_RANGE, UNKNOWN ->
+          throw new ErrnoException(ErrnoException.ENOSYS);
       default ->
           throw new ErrnoException(ErrnoException.EROFS); // all others change names or attributes
     }

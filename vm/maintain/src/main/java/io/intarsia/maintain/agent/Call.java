@@ -12,6 +12,7 @@ public enum Call {
   FSYNC,
   CLOSE,
   LIST,
+  UMASK,
   MKDIR,
   MKNOD,
   SYMLINK,

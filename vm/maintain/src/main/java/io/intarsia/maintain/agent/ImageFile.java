@@ -4,6 +4,7 @@ import static io.intarsia.maintain.agent.SystemCallException.EINVAL;
 import static io.intarsia.maintain.agent.SystemCallException.ENOTTY;
 import static io.intarsia.maintain.agent.SystemCallException.EOPNOTSUPP;
 
+import io.intarsia.library.error.LibraryException;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +22,7 @@ public record ImageFile(ImageFiles files, String path, int descriptor) implement
   public static final int APPEND = 02000;
 
   private static final int CHUNK_BYTES = 1 << 20;
+  private static final long MAX_COPIED_BYTES = 4L << 30;
 
   /** A call whose first argument is this file. */
   public Reply call(Call call, Object... arguments) throws IOException {
@@ -62,6 +64,9 @@ public record ImageFile(ImageFiles files, String path, int descriptor) implement
 
   public void transferTo(OutputStream out) throws IOException {
     long size = status().size();
+    if (size > MAX_COPIED_BYTES) {
+      throw new LibraryException("in the image, " + RawText.decode(path) + " is larger than 4 GiB");
+    }
     for (long at = 0; at < size; at += CHUNK_BYTES) {
       out.write(read(at, CHUNK_BYTES));
     }

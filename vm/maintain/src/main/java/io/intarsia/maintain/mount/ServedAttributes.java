@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.fuse.kernel.Message;
+import io.intarsia.fuse.kernel.Operation;
 import io.intarsia.fuse.kernel.Status;
 import io.intarsia.fuse.kernel.Structures;
 import io.intarsia.fuse.node.ErrnoException;
@@ -15,10 +16,16 @@ import io.intarsia.maintain.mount.ServedNodes.Node;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Answers the requests about a file's attributes. Offsets are those of {@code linux/fuse.h}. */
-record ServedAttributes(ImageFiles files) {
+/**
+ * Answers the requests about a file's attributes. Offsets are those of {@code linux/fuse.h}.
+ *
+ * <p>The kernel lets only root and a file's owner set an ACL, which is also how cp and install set
+ * a mode. For an ordinary {@code mountOwner}, all replies therefore name that user as the owner,
+ * and none is cached. Only {@code stat} gets the real owner, once a new file has been closed.
+ */
+record ServedAttributes(ImageFiles files, long mountOwner) {
   /** Only this mount changes the files, but one change can affect the attributes of another. */
-  static final long CACHE_SECONDS = 1;
+  private static final long CACHE_SECONDS = 1;
 
   private static final int MODE = 1;
   private static final int UID = 1 << 1;
@@ -34,20 +41,39 @@ record ServedAttributes(ImageFiles files) {
   private static final int GET_XFLAGS = 0x801C581F;
   private static final int XFLAGS_BYTES = 28;
 
+  long cacheSeconds() {
+    return mountOwner == 0 ? CACHE_SECONDS : 0;
+  }
+
   FileStatus status(Object target) throws IOException {
     return FileStatus.read(files.call(Call.STAT, target, false));
   }
 
-  /** A link's size is that of its stored target. Programs read longer ones nevertheless. */
-  static Status toFuse(FileStatus file) {
+  /** The target of a link, as the host sees it. */
+  String target(Node link) throws IOException {
+    String path = link.path();
+    int depth = (int) path.chars().filter(each -> each == '/').count() - 1;
+    return GuestLinks.shown(files.call(Call.READLINK, path).path(), depth);
+  }
+
+  /** cpio and others read only as much of a link's target as its size says. */
+  Status toFuse(Node node, FileStatus file, Message request) throws IOException {
+    boolean showsOwner =
+        mountOwner == 0 || (request.operation() == Operation.GETATTR && !node.isBeingCreated);
     return new Status(
         inode(file.device(), file.inode()),
         file.mode(),
         file.links(),
-        file.uid(),
+        showsOwner ? file.uid() : mountOwner,
         file.gid(),
         (int) file.deviceNumber(),
-        file.size(),
+        file.isLink()
+            ? target(node).length()
+            : file.isLink()
+                ? target(node).length()
+                : file.isLink()
+                    ? target(node).length()
+                    : file.isLink() ? target(node).length() : file.size(),
         file.blocks() * 512,
         time(file.accessed()),
         time(file.modified()),
@@ -65,7 +91,7 @@ record ServedAttributes(ImageFiles files) {
   }
 
   void get(Node node, Message message) throws IOException {
-    Structures.putStatus(message, CACHE_SECONDS, toFuse(status(node.target())));
+    Structures.putStatus(message, cacheSeconds(), toFuse(node, status(node.target()), message));
   }
 
   void set(Node node, Message message) throws IOException {

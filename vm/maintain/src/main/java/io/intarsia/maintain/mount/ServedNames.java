@@ -26,13 +26,14 @@ final class ServedNames {
   private final long mountOwner;
   private final Map<Long, Listing> listings = new HashMap<>();
   private long lastHandle;
+  private int umask;
 
   private record Listing(FileStatus directory, List<ImageFiles.Entry> entries) {}
 
   ServedNames(ImageFiles files, ServedNodes nodes, long mountOwner) {
     this.files = files;
     this.nodes = nodes;
-    this.attributes = new ServedAttributes(files);
+    this.attributes = new ServedAttributes(files, mountOwner);
     this.mountOwner = mountOwner;
   }
 
@@ -41,10 +42,13 @@ final class ServedNames {
   }
 
   Node lookUp(Name name, Message message) throws IOException {
-    FileStatus status = attributes.status(name.path());
+    long seconds = attributes.cacheSeconds();
+    // Without a cache, each path costs a lookup of each directory, whose attributes are discarded.
+    FileStatus known = seconds == 0 ? nodes.knownDirectory(name) : null;
+    FileStatus status = known != null ? known : attributes.status(name.path());
     Node node = nodes.register(name, status);
-    long seconds = ServedAttributes.CACHE_SECONDS;
-    Structures.putEntry(message, node.id, seconds, seconds, ServedAttributes.toFuse(status));
+    Structures.putEntry(
+        message, node.id, seconds, seconds, attributes.toFuse(node, status, message));
     return node;
   }
 
@@ -57,14 +61,24 @@ final class ServedNames {
     return lookUp(name, message);
   }
 
+  /** Leaves it to the image's file system to choose between the umask and a default ACL. */
+  void useUmask(int mask) throws IOException {
+    if (mask != umask) {
+      files.call(Call.UMASK, mask);
+      umask = mask;
+    }
+  }
+
   void makeDirectory(Message message) throws IOException {
     Name name = name(message, 8);
+    useUmask(message.getInt(4));
     files.call(Call.MKDIR, name.path(), message.getInt(0));
     created(name, message);
   }
 
   void makeNode(Message message) throws IOException {
     Name name = name(message, 16);
+    useUmask(message.getInt(8));
     files.call(
         Call.MKNOD, name.path(), message.getInt(0), Integer.toUnsignedLong(message.getInt(4)));
     created(name, message);
@@ -78,9 +92,7 @@ final class ServedNames {
   }
 
   void readLink(Message message) throws IOException {
-    String path = nodes.get(message.node()).path();
-    int depth = (int) path.chars().filter(each -> each == '/').count() - 1;
-    String target = GuestLinks.shown(files.call(Call.READLINK, path).path(), depth);
+    String target = attributes.target(nodes.get(message.node()));
     if (target.length() > MAX_TARGET_BYTES) {
       throw new ErrnoException(ErrnoException.ENAMETOOLONG);
     }

@@ -33,6 +33,13 @@ final class ServedNodes {
   static final class Node {
     final long id;
     final List<ImageFile> open = new ArrayList<>();
+
+    /** Whether the program that has created this file still has it open. */
+    boolean isBeingCreated;
+
+    /** As of the last lookup. */
+    private @Nullable FileStatus status;
+
     private final Inode inode;
     private final List<Name> names = new ArrayList<>();
     private long lookups;
@@ -67,6 +74,12 @@ final class ServedNodes {
     return node;
   }
 
+  /** What the last lookup found, if that was a directory which still has this name. */
+  @Nullable FileStatus knownDirectory(Name name) {
+    Node node = byName.get(name);
+    return node != null && node.inode.type == FileStatus.DIRECTORY ? node.status : null;
+  }
+
   /** Counts a lookup. */
   Node register(Name name, FileStatus status) {
     Inode inode = new Inode(status.device(), status.inode(), status.type());
@@ -81,6 +94,7 @@ final class ServedNodes {
       add(name, node);
     }
     node.lookups++;
+    node.status = status;
     return node;
   }
 

@@ -14,6 +14,7 @@ import io.intarsia.maintain.agent.Space;
 import io.intarsia.maintain.agent.SystemCallException;
 import io.intarsia.maintain.mount.ServedNodes.Name;
 import io.intarsia.maintain.mount.ServedNodes.Node;
+import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ final class ServedRequests implements Requests {
           | ImageFile.TRUNCATE
           | ImageFile.APPEND;
 
+  private final OpenSystem system;
   private final ImageFiles files;
   private final ServedNodes nodes = new ServedNodes();
   private final ServedNames names;
@@ -39,15 +41,19 @@ final class ServedRequests implements Requests {
 
   private boolean isClosed;
 
-  ServedRequests(ImageFiles files, long mountOwner) {
-    this.files = files;
+  ServedRequests(OpenSystem system, long mountOwner) {
+    this.system = system;
+    this.files = system.files();
     this.names = new ServedNames(files, nodes, mountOwner);
-    this.attributes = new ServedAttributes(files);
+    this.attributes = new ServedAttributes(files, mountOwner);
   }
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.HANDLE_KILLPRIV); // without cached links, which a rename would outdate
+    // Links are not cached, because their targets depend on their depth.
+    return Set.of(
+        Capability.HANDLE_KILLPRIV,
+        attributes.mountOwner() == 0 ? Capability.POSIX_ACL : Capability.DONT_MASK);
   }
 
   @Override
@@ -119,6 +125,7 @@ final class ServedRequests implements Requests {
               .call(Call.FALLOCATE, message.getInt(24), message.getLong(8), message.getLong(16));
       case FSYNC -> file(message).call(Call.FSYNC);
       case FSYNCDIR -> syncDirectory(message);
+      case FLUSH -> flush(message);
       case RELEASE -> release(message);
       case STATFS -> space(message);
       case ACCESS, DESTROY -> {}
@@ -144,9 +151,12 @@ final class ServedRequests implements Requests {
 
   private void create(Message message) throws IOException {
     Name name = names.name(message, 16);
+    names.useUmask(message.getInt(8));
     ImageFile file = open(name.path(), message, ImageFile.CREATE);
     open.put((long) file.descriptor(), file); // so that it is closed even if the rest fails
-    opened(names.created(name, message), file, message);
+    Node node = names.created(name, message);
+    node.isBeingCreated = true;
+    opened(node, file, message);
   }
 
   private void opened(Node node, ImageFile file, Message message) {
@@ -163,15 +173,29 @@ final class ServedRequests implements Requests {
   }
 
   private void write(Message message) throws IOException {
+    system.requireNoLostWrites(); // the back end would go on filling its cache
     int length = message.getInt(16);
     file(message).write(message.getLong(8), message.getBytes(40, length), 0, length);
     message.putInt(length);
     message.putInt(0);
   }
 
+  /** Syncing the root directory saves everything. */
   private void syncDirectory(Message message) throws IOException {
+    if (message.node() == ServedNodes.ROOT) {
+      system.save();
+      return;
+    }
     try (ImageFile directory = files.open(node(message).path())) {
       directory.call(Call.FSYNC);
+    }
+  }
+
+  /** Unlike a release, this precedes the return of {@code close}. Root has no use for it. */
+  private void flush(Message message) throws IOException {
+    node(message).isBeingCreated = false;
+    if (attributes.mountOwner() == 0) {
+      throw new ErrnoException(ErrnoException.ENOSYS);
     }
   }
 
@@ -197,5 +221,6 @@ final class ServedRequests implements Requests {
     for (ImageFile file : remaining) {
       file.close();
     }
+    names.useUmask(0);
   }
 }

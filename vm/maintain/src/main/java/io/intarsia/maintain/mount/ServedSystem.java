@@ -10,6 +10,7 @@ import io.intarsia.maintain.host.WorkDirectory;
 import io.intarsia.maintain.system.MachineId;
 import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,8 +30,7 @@ public final class ServedSystem {
   static Mount mount(OpenSystem system, String live, Path directory, Problems problems)
       throws IOException {
     Mount.Options options = new Mount.Options(SOURCE + live, false, HostUser.isRoot());
-    return Mount.of(
-        directory, new ServedRequests(system.files(), HostUser.id()), options, problems);
+    return Mount.of(directory, new ServedRequests(system, HostUser.id()), options, problems);
   }
 
   /** The live image whose files are mounted at an absolute, link-free path; null for none. */
@@ -42,6 +42,17 @@ public final class ServedSystem {
         .map(source -> source.substring(SOURCE.length()))
         .findAny()
         .orElse(null);
+  }
+
+  /**
+   * Makes the process that serves a directory write everything to its live image.
+   *
+   * @throws IOException if any write has been lost, or the process has died
+   */
+  public static void save(Path directory) throws IOException {
+    try (FileChannel root = FileChannel.open(directory)) {
+      root.force(true);
+    }
   }
 
   /**

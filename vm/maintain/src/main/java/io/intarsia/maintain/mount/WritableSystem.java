@@ -50,7 +50,7 @@ public final class WritableSystem implements Closeable {
   /** The back end caches writes, and the system's umount returns before they are saved. */
   private synchronized void sync() throws IOException {
     if (!isClosed) {
-      system.sync();
+      system.save();
     }
   }
 
@@ -64,8 +64,9 @@ public final class WritableSystem implements Closeable {
   public void close() throws IOException {
     try (disk) {
       unmount();
+    } finally {
+      system.requireNoLostWrites();
     }
-    system.requireNoLostWrites();
   }
 
   private synchronized void unmount() throws IOException {

@@ -125,9 +125,13 @@ public final class OpenSystem implements AutoCloseable {
     return chroot;
   }
 
-  /** Writes all changes to the disk. */
-  public void sync() throws IOException {
-    mounts.sync();
+  /** Writes all changes to the disk, and throws if any has been lost. */
+  public void save() throws IOException {
+    try {
+      mounts.sync();
+    } finally {
+      requireNoLostWrites();
+    }
   }
 
   /** Whether anything was written since mounting. */

@@ -4,6 +4,7 @@ import static io.intarsia.maintain.agent.SystemCallException.ENOENT;
 import static io.intarsia.maintain.agent.SystemCallException.EPERM;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.agent.Call;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFile;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 /** A file that exists in the guest only while commands run inside it. */
 final class TemporaryFile implements AutoCloseable {
   private static final String RESOLVER = "/etc/resolv.conf";
+  private static final int MAX_BYTES = 1 << 16;
 
   /** The flags of {@code chattr +i} and {@code +a}. */
   private static final long LOCKS = 0x10 | 0x20;
@@ -123,6 +125,24 @@ final class TemporaryFile implements AutoCloseable {
     }
   }
 
+  /** Whether a changed file still names the name server that exists only during the edit. */
+  private boolean isDerived(String found) {
+    return found
+        .lines()
+        .anyMatch(line -> line.startsWith("nameserver") && text.startsWith(line + "\n"));
+  }
+
+  private void appendToOriginal(String parent, String found) throws IOException {
+    String original = files.exists(backup(parent)) ? files.read(backup(parent), MAX_BYTES) : "";
+    if (original == null || !found.startsWith(text)) {
+      throw new LibraryException(
+          "the command has changed the temporary "
+              + RESOLVER
+              + " instead of the image's; replace that file as a whole, or edit it without --chroot");
+    }
+    files.write(backup(parent), original + found.substring(text.length()), 0644);
+  }
+
   /**
    * Removes the file unless the command replaced it, and restores the directory's modification time
    * if nothing else changed.
@@ -135,9 +155,12 @@ final class TemporaryFile implements AutoCloseable {
       }
       String parent = directory.call(Call.LOCATE).path();
       boolean isDirectoryUnchanged = directory.status().modified().equals(modifiedAfterCreation);
-      if (!text.equals(files.read(path(parent), text.length()))) {
+      String found = files.read(path(parent), MAX_BYTES);
+      if (found == null || !(found.equals(text) || isDerived(found))) {
         files.delete(backup(parent));
         return;
+      } else if (!found.equals(text)) {
+        appendToOriginal(parent, found);
       }
       long locks = setLocks(path(parent), 0);
       files.delete(path(parent));

@@ -114,6 +114,10 @@ def write_setting(path: bytes, value: bytes) -> None:
         file.write(value)
 
 
+def set_umask(mask: int) -> None:
+    os.umask(mask)
+
+
 def set_clock(nanos: int) -> None:
     time.clock_settime_ns(time.CLOCK_REALTIME, nanos)
 
@@ -158,5 +162,6 @@ CALLS: dict[bytes, Callable[..., list[Value] | None]] = {
     b'umount': without_result('umount'),
     b'has_changed_file': has_changed_file,
     b'write_setting': write_setting,
+    b'umask': set_umask,
     b'set_clock': set_clock,
 }

@@ -25,14 +25,31 @@ public final class UmountCommand extends Subcommand {
   public Integer call() throws IOException {
     Path path = directory.get().toAbsolutePath().normalize();
     String live = ServedSystem.liveImageAt(path);
-    Mount.unmount(path);
-    if (live != null) {
-      if (!ServerProcess.awaitExit(path, OpenSystem.TIMEOUT)) {
-        throw new LibraryException(
-            path + " is unmounted, but the process that serves '" + live + "' has not exited");
-      }
+    if (live == null) {
+      Mount.unmount(path);
+    } else {
+      unmountWritable(path, live);
       program.hint(WritableMount.nextSteps(live));
     }
     return ExitStatus.DONE;
+  }
+
+  private static void unmountWritable(Path path, String live) throws IOException {
+    IOException loss = null;
+    try {
+      ServedSystem.save(path);
+    } catch (IOException e) {
+      loss = e;
+    }
+    Mount.unmount(path);
+    if (!ServerProcess.awaitExit(path, OpenSystem.TIMEOUT)) {
+      throw new LibraryException(
+          path + " is unmounted, but the process that serves '" + live + "' has not exited");
+    } else if (loss != null) {
+      throw new LibraryException(
+          "%s is unmounted, but not all changes have reached the live image '%s' (%s); discard it, and repeat them"
+              .formatted(path, live, loss.getMessage()),
+          loss);
+    }
   }
 }
