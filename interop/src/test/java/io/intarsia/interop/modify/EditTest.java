@@ -131,9 +131,9 @@ class EditTest {
   void createsNoVersionAfterFailureOrWithoutChanges() {
     checkInShellImage("idle");
     cli.refused("status 7", "edit", "idle", "--", "sh", "-c", "echo x > etc/x; exit 7");
-    String mounted =
-        "grep /root /proc/mounts | grep -q errors=remount-ro && test -e etc/os-release";
-    assertThat(cli.json("edit", "idle", "--", "sh", "-c", mounted).isNull()).isTrue();
+    assertThat(cli.json("edit", "idle", "--", "cat", "etc/resolv.conf").isNull()).isTrue();
+    String mounted = "read -r root </proc/mounts; test -z \"${root##*errors=remount-ro*}\"";
+    assertThat(cli.json("edit", "idle", "--chroot", "--", "sh", "-c", mounted).isNull()).isTrue();
     assertThat(cli.json("versions", "idle")).hasSize(1);
   }
 
