@@ -67,13 +67,7 @@ record ServedAttributes(ImageFiles files, long mountOwner) {
         showsOwner ? file.uid() : mountOwner,
         file.gid(),
         (int) file.deviceNumber(),
-        file.isLink()
-            ? target(node).length()
-            : file.isLink()
-                ? target(node).length()
-                : file.isLink()
-                    ? target(node).length()
-                    : file.isLink() ? target(node).length() : file.size(),
+        file.isLink() ? target(node).length() : file.size(),
         file.blocks() * 512,
         time(file.accessed()),
         time(file.modified()),
