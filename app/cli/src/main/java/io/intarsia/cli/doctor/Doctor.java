@@ -48,6 +48,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     checks.put("system", SystemChecks::system);
     checks.put("store", new StoreCheck(program)::run);
     checks.put("cache", new ReadCacheCheck(program)::run);
+    checks.put("sources", new DownloadCheck(program)::run);
     checks.put("temp", space::temporary);
     checks.put("scratch", space::scratch);
     checks.put("kvm", QemuChecks::kvm);

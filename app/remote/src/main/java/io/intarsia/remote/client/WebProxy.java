@@ -71,7 +71,8 @@ public record WebProxy(String host, int port, @Nullable String login) {
             + ": expected a URL such as http://proxy.example.org:3128");
   }
 
-  private static boolean isLocalHost(String host) {
+  /** Whether a host is {@code localhost} or a loopback address, without brackets. */
+  public static boolean isLocalHost(String host) {
     byte[] address = parseAddress(host);
     return host.equalsIgnoreCase("localhost")
         || (address != null && address.length == 4 && address[0] == 127)

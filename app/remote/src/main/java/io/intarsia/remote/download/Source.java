@@ -2,6 +2,7 @@ package io.intarsia.remote.download;
 
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.error.LibraryException;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Source(
     String url, @Nullable String sha256, @Nullable String checksums, @Nullable String keyring) {
+
+  /** The next step after an {@link #objection}. */
+  public static final String REMEDY =
+      "run 'intarsia checkin' with https, --sha256 or --keyring, or set INTARSIA_INSECURE=1 on a trusted network"
+          + " (see \"Downloads over http\" in docs/guides/upgrading.md)";
 
   /** The form that may be stored and shown. */
   public Source withoutSecrets() throws LibraryException {
@@ -33,6 +39,23 @@ public record Source(
             each != null
                 && (each.endsWith(WebAddress.HIDDEN_QUERY)
                     || each.contains(Passwords.HIDDEN_LINK)));
+  }
+
+  /**
+   * Says why the image must not be downloaded: neither TLS, a signature nor a pinned hash protects
+   * it, and the user has not declared the network trusted. Returns null if it may be.
+   */
+  public @Nullable String objection(Map<String, String> environment) throws LibraryException {
+    // A forged list can vouch for a forged image, since an https URL may then redirect to http.
+    String decisive = checksums == null ? url : checksums;
+    if (sha256 != null
+        || keyring != null
+        || !WebAddress.isUrl(decisive)
+        || WebAddress.parse(decisive).isAuthenticated()
+        || environment.getOrDefault("INTARSIA_INSECURE", "").equals("1")) {
+      return null;
+    }
+    return "anyone on the network could forge " + shown(decisive);
   }
 
   static String shown(String location) throws LibraryException {

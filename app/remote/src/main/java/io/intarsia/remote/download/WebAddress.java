@@ -2,6 +2,7 @@ package io.intarsia.remote.download;
 
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.remote.client.WebProxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -58,6 +59,11 @@ public record WebAddress(URI uri, @Nullable String login) {
     return uri.getScheme().equals("https");
   }
 
+  /** Whether nobody on the network can forge a response. Names are not resolved. */
+  boolean isAuthenticated() {
+    return isSecure() || WebProxy.isLocalHost(uri.getHost().replaceAll("[\\[\\]]", ""));
+  }
+
   /** The complete URL, which must not be shown. */
   public String withSecrets() {
     return login == null
@@ -92,7 +98,9 @@ public record WebAddress(URI uri, @Nullable String login) {
     } catch (IllegalArgumentException | LibraryException e) {
       throw RetryableException.badMirror(this + " redirects to an invalid or non-HTTP URL");
     }
-    if (isSecure() && !target.isSecure() && !mayDowngrade) {
+    boolean isDowngrade =
+        isSecure() ? !target.isSecure() : isAuthenticated() && !target.isAuthenticated();
+    if (isDowngrade && !mayDowngrade) {
       throw RetryableException.badMirror(
           "refusing the insecure redirect from "
               + this

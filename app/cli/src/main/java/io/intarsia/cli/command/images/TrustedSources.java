@@ -8,9 +8,12 @@ import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,19 @@ public record TrustedSources(Intarsia program) {
     } catch (NoSuchFileException e) {
       return null;
     }
+  }
+
+  /** All saved sources by their files, including those that no image follows any more. */
+  public Map<Path, Source> all() throws IOException {
+    Map<Path, Source> sources = new TreeMap<>();
+    if (Files.isDirectory(directory())) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory(), "[0-9a-f]*")) {
+        for (Path file : files) {
+          sources.put(file, JsonText.read(Files.readString(file), Source.class));
+        }
+      }
+    }
+    return sources;
   }
 
   void add(VersionSummary version, Origin origin, Source source) throws IOException {
@@ -56,9 +72,10 @@ public record TrustedSources(Intarsia program) {
     if (origin.upstream() != null) {
       key += "\0\0" + origin.upstream();
     }
-    return program
-        .userDirectory("XDG_CONFIG_HOME", ".config")
-        .resolve("sources")
-        .resolve(Checksum.ofText(key));
+    return directory().resolve(Checksum.ofText(key));
+  }
+
+  private Path directory() {
+    return program.userDirectory("XDG_CONFIG_HOME", ".config").resolve("sources");
   }
 }

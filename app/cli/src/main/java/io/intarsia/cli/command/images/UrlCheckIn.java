@@ -98,6 +98,10 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
       @Nullable Origin known,
       @Nullable LastDownload previous)
       throws IOException {
+    String objection = source.objection(program.streams().environment());
+    if (objection != null) {
+      throw new LibraryException("refusing the download: " + objection + "; " + Source.REMEDY);
+    }
     if (request.derivedFrom() != null) {
       library.show(request.derivedFrom()); // fail before the download
     }

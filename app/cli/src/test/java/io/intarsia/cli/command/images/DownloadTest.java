@@ -71,6 +71,44 @@ class DownloadTest {
     return Run.json(home, "refresh", name).get(0).get("status").asString();
   }
 
+  /** Runs a command that reaches the mirror as a proxy, and thus under any host name. */
+  private Run throughProxy(String insecure, String words) {
+    String proxy = url.replace("/disk.img", "");
+    return Run.in(
+        Map.of("HOME", home.toString(), "http_proxy", proxy, "INTARSIA_INSECURE", insecure),
+        false,
+        words.split(" ", -1));
+  }
+
+  @Test
+  void plainHttpNeedsAPinnedHashOrATrustedNetwork() throws Exception {
+    publishChecksums(1);
+    String checkIn = "checkin http://images.test/disk.img a";
+    for (String options : List.of("", " --checksums http://images.test/SUMS")) {
+      assertThat(throughProxy("", checkIn + options).err()).contains("could forge http://images");
+    }
+    assertThat(mirror.requests).isEmpty();
+
+    Path list = Files.writeString(home.resolve("SUMS"), hash("SHA-256", 1) + "  disk.img\n");
+    assertThat(throughProxy("", checkIn + " --checksums " + list).status()).isZero();
+    assertThat(throughProxy("", checkIn + " --sha256 " + hash("SHA-256", 1)).status()).isZero();
+    assertThat(throughProxy("1", checkIn).status()).isZero();
+
+    mirror.put("/disk.img", disk(2));
+    assertThat(throughProxy("", "refresh a").err()).contains("Downloads over http");
+    assertStored("a", 1);
+    assertThat(throughProxy("1", "refresh a").status()).isZero();
+    assertStored("a", 2);
+  }
+
+  @Test
+  void loopbackMayNotRedirectToPlainHttpElsewhere() {
+    String redirecting = mirror.redirect("/any", "http://images.test/disk.img");
+    assertThat(throughProxy("", "checkin " + redirecting + " a").err())
+        .contains("insecure redirect");
+    assertThat(mirror.requests).containsOnly("/any");
+  }
+
   @Test
   void resumesAfterABrokenConnection() {
     mirror.limitBytes = 40000;

@@ -3,6 +3,8 @@ package io.intarsia.cli.command.other;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.Run;
+import io.intarsia.remote.download.Source;
+import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,16 @@ class DoctorCommandTest {
         .containsPattern("warning +cache .*not a directory");
     assertThat(doctor("--store", "http://127.0.0.1:1/?key=hunter2").text())
         .contains("'http://127.0.0.1:1/?***'");
+  }
+
+  @Test
+  void findsADownloadSourceThatRefreshWouldRefuse() throws IOException {
+    Path saved = Files.createDirectories(home.resolve(".config/intarsia/sources")).resolve("01");
+    Files.writeString(
+        saved, JsonText.of(new Source("http://anna:hunter2@images.test/disk", null, null, null)));
+    assertThat(doctor().text())
+        .containsPattern("warning +sources .*http://images.test/disk.*\n +-> .*INTARSIA_INSECURE")
+        .doesNotContain("hunter2");
   }
 
   private List<String> files() throws IOException {
