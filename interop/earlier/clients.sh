@@ -208,7 +208,7 @@ stored() {
     must "$old" --store "$store" mirror "$mirror"
     check "its mirror restores${*:+ ($*)}" restores "$mirror" web@1 first.raw
   fi
-  check "its store opens${*:+ ($*)}" eval "$new --store $store commit vm && $new --store $store checkout web@1 $store.1 && $new --store $store checkout web@2 $store.2 &&
+  check "its store opens${*:+ ($*)}" eval "$new --store $store commit vm web && $new --store $store checkout web@1 $store.1 && $new --store $store checkout web@2 $store.2 &&
     cmp $work/first.raw $store.1 && cmp $work/written.raw $store.2 && $new --store $store rebuild catalog && $new --store $store gc && $new --store $store verify"
   [ -z "$mirror" ] || {
     check "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%

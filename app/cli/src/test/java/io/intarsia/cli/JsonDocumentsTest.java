@@ -294,7 +294,7 @@ class JsonDocumentsTest {
       disk.write(0, new byte[] {1}, 0, 1);
       run("live", 0, "live");
     }
-    run("commit", 0, "commit", "vm");
+    run("commit", 0, "commit", "vm", "disk");
     assertThat(Run.at(home, "--json", "commit", "vm").text()).isEqualTo("null\n");
     run("edit", 1, "edit", "--all", "--part", "none", "--", "true");
     run("resize", 0, "resize", "vm", "1GiB");

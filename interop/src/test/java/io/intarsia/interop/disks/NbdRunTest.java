@@ -76,9 +76,10 @@ class NbdRunTest {
     String write = "qemu-io -f raw -c 'write -q -P 7 0 4k' \"$uri\"; exit 9";
     assertThat(cli.run("nbd", "live/vm", "--commit-on-close", "--run", write).status())
         .isEqualTo(9);
-    assertThat(cli.json("versions", "base")).hasSize(1);
+    cli.refused("'vm'", "versions", "vm");
     cli.good("nbd", "live/vm", "--commit-on-close", "--run", "true");
-    cli.good("nbd", "base@2", "--run", "qemu-io -r -f raw -c 'read -q -P 7 0 4k' \"$uri\"");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+    cli.good("nbd", "vm@1", "--run", "qemu-io -r -f raw -c 'read -q -P 7 0 4k' \"$uri\"");
   }
 
   @Test
@@ -89,7 +90,7 @@ class NbdRunTest {
         "qemu-io -f raw -c 'write -q -P 6 4k 4k' -c 'sleep 1500' -c 'write -q -P 7 0 4k' \"$uri\" & "
             + "until qemu-io -r -f raw -c 'read -q -P 6 4k 4k' \"$uri\" >/dev/null; do sleep 0.05; done";
     cli.good("nbd", "live/writer", "--commit-on-close", "--run", write);
-    cli.good("nbd", "late@2", "--run", "qemu-io -r -f raw -c 'read -q -P 7 0 4k' \"$uri\"");
+    cli.good("nbd", "writer@1", "--run", "qemu-io -r -f raw -c 'read -q -P 7 0 4k' \"$uri\"");
   }
 
   /** A terminal sends SIGINT to the whole process group, and guestfish survives it. */

@@ -445,7 +445,7 @@ class EditTest {
     Files.writeString(point.resolve("etc/written"), "by hand");
     assertThat(cli.run("umount", point).err()).contains("intarsia commit rw");
     assertThat(Cli.end(running).status()).isZero();
-    cli.good("commit", "rw");
+    cli.good("commit", "rw", "rw");
     cli.good("discard", "rw");
     assertThat(cli.json("show", "rw").path("trusted").asBoolean()).isTrue();
     assertThat(cli.good("cat", "rw:/etc/written")).isEqualTo("by hand".getBytes(UTF_8));
@@ -463,7 +463,7 @@ class EditTest {
     cli.good("put", "put-live:/etc/copy", sha256); // a second one keeps the trust too
     cli.good("put", "put-live:/etc/os-release", sha256);
     cli.refused("no stored file was found", "put", "put-live:/etc/x", "0".repeat(64));
-    cli.good("commit", "put-live");
+    cli.good("commit", "put-live", "put");
     cli.good("discard", "put-live");
     assertThat(cli.json("show", "put").path("trusted").asBoolean()).isTrue();
     assertThat(cli.good("cat", "put:/etc/os-release")).isEqualTo(list);
@@ -499,7 +499,7 @@ class EditTest {
                     "user.intarsia.flush",
                     disk)
                 .text();
-        assertThat(version).isEqualTo("flushed@3");
+        assertThat(version).isEqualTo("vm@1");
         Files.writeString(point.resolve("etc/second"), "2");
       } finally {
         Tool.run("umount", "-R", point);
@@ -510,10 +510,10 @@ class EditTest {
     }
     cli.good("discard", "vm");
     Path flushed = directory.resolve("flushed.out");
-    cli.good("checkout", "flushed@3", flushed);
+    cli.good("checkout", "vm@1", flushed);
     Tool.run("e2fsck", "-fn", flushed);
     assertThat(Tool.run("dumpe2fs", "-h", flushed).text()).doesNotContain("needs_recovery");
-    assertThat(cli.good("cat", "flushed@3:/etc/first")).isEqualTo("1".getBytes(UTF_8));
+    assertThat(cli.good("cat", "vm@1:/etc/first")).isEqualTo("1".getBytes(UTF_8));
   }
 
   /** The process that keeps the loop device open stands in for udev. */

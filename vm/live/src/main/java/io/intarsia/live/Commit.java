@@ -109,8 +109,7 @@ final class Commit {
   /** The backing version by name, since other versions may share its disk; null if removed. */
   private static @Nullable ImageReference backingVersion(
       LibraryServices library, LiveRecord.@Nullable Base base) throws IOException {
-    if (base == null
-        || library.list().stream().noneMatch(each -> each.name().equals(base.image()))) {
+    if (base == null || !exists(library, base.image())) {
       return null;
     }
     return library.versions(base.image()).stream()
@@ -120,21 +119,29 @@ final class Commit {
         .orElse(null);
   }
 
+  /** Never the image that was cloned, whose users would get this disk, unless a commit named it. */
   private static String defaultImage(LibraryServices library, LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
+    String name = live.name();
     if (live.formerName() != null) {
-      return live.name(); // separate from the versions of the live image that took over
+      return name; // separate from the versions of the live image that took over
     }
     if (base == null || !base.hasVersion()) {
       throw new LibraryException(
-          "'" + live.name() + "' was not cloned from an image; specify the image to commit it to");
+          "'" + name + "' was not cloned from an image; specify the image to commit it to");
     }
-    if (library.liveRecords().disksOfBase(live) > 1) {
+    if (live.wasCommitted()) {
+      return base.image();
+    }
+    if (name.equals(base.image()) || exists(library, name)) {
       throw new LibraryException(
-          base.name()
-              + " has several disks, so a live image with one disk cannot become its next version; commit under a new"
-              + " image name");
+          "the image '%1$s' already exists; name the image to commit to, as in 'intarsia commit %1$s NEW_IMAGE'"
+              .formatted(name));
     }
-    return base.image();
+    return name;
+  }
+
+  private static boolean exists(LibraryServices library, String image) throws IOException {
+    return library.list().stream().anyMatch(each -> each.name().equals(image));
   }
 }

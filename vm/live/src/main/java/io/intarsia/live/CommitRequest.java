@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a commit.
  *
- * @param image the image to add the version to; null for that of the backing version
+ * @param image the image to add the version to; null for that of the last commit, or at first a new
+ *     image with the name of the live image
  * @param derivedFrom the parent of the new version; null for the backing version
  * @param keepDefault whether to keep the current default version
  * @param newestSeen see {@link io.intarsia.library.checkin.CheckInRequest#newestSeen}

@@ -96,7 +96,7 @@ class DiskGroupsTest {
       onFirst.commit("data", "saved", null, Progress.none());
     }
     step(2);
-    onFirst.commit("root", null, null, Progress.none());
+    onFirst.commit("root", "web", null, Progress.none());
     step(3);
     store.loseHosts();
 

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +120,7 @@ class LiveImagesTest {
           expected = read(disk);
         }
         try (LiveImages images = new LiveImages(faults.of(library))) {
-          images.commit("vm", null, null, Progress.none());
+          images.commit("vm", "web", null, Progress.none());
         } catch (IOException e) {
           assertThat(e).hasMessageContaining("died");
         }
@@ -127,8 +128,8 @@ class LiveImagesTest {
           try (WritableDisk disk = images.open("vm")) {
             assertThat(read(disk)).as("crash point %d", crashPoint).isEqualTo(expected);
           }
-          images.commit("vm", null, null, Progress.none());
-          assertThat(images.commit("vm", null, null, Progress.none())).isNull();
+          images.commit("vm", "web", null, Progress.none());
+          assertThat(images.commit("vm", "web", null, Progress.none())).isNull();
         }
         try (ByteSource version = library.openDisk(new ImageReference("web", null), 0)) {
           assertThat(read(version)).as("crash point %d", crashPoint).isEqualTo(expected);
@@ -226,7 +227,7 @@ class LiveImagesTest {
           Proxy.newProxyInstance(
               Library.class.getClassLoader(), new Class<?>[] {LibraryServices.class}, watch);
       try (LiveImages committing = new LiveImages((Library) watched)) {
-        assertThat(committing.commit("vm", null, null, Progress.none())).isNotNull();
+        assertThat(committing.commit("vm", "web", null, Progress.none())).isNotNull();
       }
     }
   }
@@ -251,7 +252,7 @@ class LiveImagesTest {
         expected = read(disk);
       }
       assertThat(images.find("vm").virtualBytes()).isEqualTo(expected.length);
-      images.commit("vm", null, null, Progress.none());
+      images.commit("vm", "web", null, Progress.none());
       try (ByteSource version = library.openDisk(new ImageReference("web", null), 0)) {
         assertThat(read(version)).isEqualTo(expected);
       }
@@ -273,7 +274,7 @@ class LiveImagesTest {
       WritableDisk[] vm = new WritableDisk[1];
       images.commit(
           "vm",
-          new CommitRequest(null, null, null, false),
+          new CommitRequest("web", null, null, false),
           Progress.none(),
           () -> {
             vm[0] = images.open("vm");
@@ -303,13 +304,13 @@ class LiveImagesTest {
 
       images.commit(
           "vm",
-          new CommitRequest(null, null, null, false),
+          new CommitRequest("web", null, null, false),
           Progress.none(),
           () -> assertThat(other.run(store, "hold")).isEqualTo("opened"));
       assertThat(images.list().getFirst().usedBy()).contains("" + other.pid());
       assertThat(images.list().getFirst().base()).isEqualTo("web@2");
       assertThat(other.run(store, "release")).isEqualTo("closed");
-      assertThat(images.commit("vm", null, null, Progress.none())).isNull();
+      assertThat(images.commit("vm", "web", null, Progress.none())).isNull();
     }
   }
 
@@ -323,7 +324,34 @@ class LiveImagesTest {
           write(disk, 0, 1);
         }
       }
-      assertThat(Objects.requireNonNull(committed[0]).version()).isEqualTo(2);
+      assertThat(Objects.requireNonNull(committed[0]).image()).isEqualTo("vm");
+    }
+  }
+
+  private static String writeAndCommit(LiveImages images, String live, @Nullable String image)
+      throws IOException {
+    try (WritableDisk disk = images.open(live)) {
+      write(disk, 0, disk.read(0, 1)[0] + 1);
+    }
+    CheckInResult result =
+        Objects.requireNonNull(images.commit(live, image, null, Progress.none()));
+    return result.image() + "@" + result.version();
+  }
+
+  @Test
+  void commitsToAnExistingImageOnlyAfterItWasNamed() throws IOException {
+    try (Library library = store(home.resolve("store"));
+        LiveImages images = new LiveImages(library)) {
+      assertThat(writeAndCommit(images, "vm", null)).isEqualTo("vm@1");
+      assertThat(writeAndCommit(images, "vm", null)).isEqualTo("vm@2");
+      images.discard("vm");
+      for (String taken : new String[] {"vm", "web"}) {
+        images.create(taken, new ImageReference("web", 1), null, null);
+        assertThatThrownBy(() -> writeAndCommit(images, taken, null))
+            .hasMessageContaining("name the image");
+      }
+      assertThat(writeAndCommit(images, "web", "web")).isEqualTo("web@2");
+      assertThat(writeAndCommit(images, "web", null)).isEqualTo("web@3");
     }
   }
 }

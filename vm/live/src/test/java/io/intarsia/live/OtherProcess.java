@@ -87,7 +87,7 @@ final class OtherProcess {
         return "resized";
       }
       if (task.equals("commit")) {
-        CheckInResult version = images.commit("vm", null, null, Progress.none());
+        CheckInResult version = images.commit("vm", "web", null, Progress.none());
         return version == null ? "nothing" : version.image() + "@" + version.version();
       }
       try (WritableDisk _ = images.open("vm")) {

@@ -76,6 +76,18 @@ class PrivateCommitTest {
   }
 
   @Test
+  void doesNotCountAsNamingTheClonedImage() throws IOException {
+    try (Library library = library();
+        LiveImages images = new LiveImages(library)) {
+      images.create("vm", WEB, null, null);
+      writeAndCommit(images, "vm", 0, 1);
+      writeAndCommit(images, "vm", 0, 2);
+      CheckInResult version = images.commit("vm", null, null, Progress.none());
+      assertThat(Objects.requireNonNull(version).image()).isEqualTo("vm");
+    }
+  }
+
+  @Test
   void cutsTheDisksOfOverlappingGroupsAtOneInstant() throws Exception {
     AtomicBoolean isDone = new AtomicBoolean();
     try (Library library = library();
@@ -205,7 +217,7 @@ class PrivateCommitTest {
       assertThat(stored(onFirst, "vm-first", 0)).isEqualTo(3);
 
       CheckInResult version =
-          Objects.requireNonNull(onSecond.commit("vm", null, null, Progress.none()));
+          Objects.requireNonNull(onSecond.commit("vm", "web", null, Progress.none()));
       assertThat(version.image() + "@" + version.version()).isEqualTo("web@2");
       assertThat(version.notes()).anyMatch(note -> note.contains("clone"));
       assertThat(second.versions("web").getLast().derivedFrom()).isEqualTo("web@1");

@@ -71,7 +71,7 @@ class TakeOverTest {
     try (Hosts hosts = new Hosts(home)) {
       WritableDisk running = hosts.onFirst.open("vm");
       write(running, 1);
-      assertThat(commit(hosts.onFirst, "vm")).isEqualTo("web@2");
+      assertThat(commit(hosts.onFirst, "vm")).isEqualTo("vm@1");
       write(running, 2);
       hosts.store.loseHosts();
       assertThat(hosts.onSecond.find("vm").gone()).isTrue();
@@ -89,8 +89,9 @@ class TakeOverTest {
       assertThat(Objects.requireNonNull(diverged).image()).isEqualTo("vm-first");
       assertThat(diverged.notes()).last().asString().contains("another host took over 'vm'");
       assertThat(firstByte(hosts.second, "vm-first")).isEqualTo(2);
-      assertThat(commit(hosts.onSecond, "vm")).isEqualTo("web@3");
-      assertThat(firstByte(hosts.first, "web")).isEqualTo(3);
+      assertThatThrownBy(() -> commit(hosts.onSecond, "vm")).hasMessageContaining("name the image");
+      hosts.onSecond.commit("vm", "vm", null, Progress.none());
+      assertThat(firstByte(hosts.first, "vm")).isEqualTo(3);
 
       write(running, 4);
       running.close();
@@ -152,7 +153,7 @@ class TakeOverTest {
       assertThat(hosts.onSecond.list())
           .filteredOn(LiveImage::isOrphaned)
           .extracting(LiveImage::name, LiveImage::base)
-          .containsExactly(tuple("vm-second", "web@2"));
+          .containsExactly(tuple("vm-second", "vm@1"));
       assertThat(commit(hosts.onSecond, "vm-second")).isEqualTo("vm-second@1");
       assertThat(firstByte(hosts.first, "vm-second")).isZero();
       assertThat(hosts.onSecond.list()).noneMatch(LiveImage::isOrphaned);

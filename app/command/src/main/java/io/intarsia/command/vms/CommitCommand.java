@@ -28,8 +28,8 @@ public class CommitCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to add the version to. Required if LIVE is a file. Default: the image that LIVE was cloned"
-              + " from or last committed to; the new version then becomes its default version.");
+          "The image to add the version to. Required if LIVE is a file. Default: the image that LIVE was last"
+              + " committed to; the first time, a new image named LIVE.");
   protected final Argument<String> message = messageOption();
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();
 
@@ -39,8 +39,7 @@ public class CommitCommand extends LibraryCommand {
         "Store the current state of a live image as a new version.",
         "Afterwards, the live image uses the new version as its backing image. A VM can keep writing during the"
             + " commit; the version is then a crash-consistent snapshot of the disk.",
-        "Give a new NAME to keep a VM apart from the image that it was cloned from. A warning says if the commit"
-            + " changes what clones of that image get, or replaces the contents of another image.");
+        "The version becomes its image's default. The image that LIVE was cloned from changes only if you name it.");
     examples(
         "intarsia commit vm1 web --message \"with nginx\"  # Save vm1 as the image web",
         "intarsia commit vm1 web --keep-default  # Add a version, but do not use it yet");

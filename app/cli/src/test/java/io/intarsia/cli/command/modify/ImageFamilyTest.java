@@ -133,7 +133,8 @@ class ImageFamilyTest {
   @Test
   void commitWarnsOnceIfAVmBecomesTheDefaultOfItsOrigin() throws IOException {
     Run.good(home, "clone", "base", "vm");
-    assertThat(writeAndCommit("vm")).contains("is now its default", "'intarsia default base@2'");
+    assertThat(writeAndCommit("vm base"))
+        .contains("is now its default", "'intarsia default base@2'");
     assertThat(writeAndCommit("vm")).isEmpty();
     assertThat(writeAndCommit("vm mine")).isEmpty();
     assertThat(writeAndCommit("vm")).isEmpty();
@@ -143,7 +144,7 @@ class ImageFamilyTest {
   @Test
   void commitWithKeepDefaultDoesNotWarnOfANewDefault() throws IOException {
     Run.good(home, "clone", "base", "vm");
-    assertThat(writeAndCommit("vm --keep-default")).doesNotContain("is now its default");
+    assertThat(writeAndCommit("vm base --keep-default")).doesNotContain("is now its default");
   }
 
   @Test

@@ -112,7 +112,7 @@ class HistoryTest {
         WritableDisk disk = images.open("vm")) {
       disk.write(0, new byte[] {1}, 0, 1);
     }
-    assertThat(Run.good(home, "commit", "vm").err())
+    assertThat(Run.good(home, "commit", "vm", "disk").err())
         .contains("disk@4 was derived from disk@2, but the default version was disk@3")
         .doesNotContain("still refers to");
     assertThat(version("disk")).isEqualTo(4);

@@ -192,7 +192,7 @@ class ClusterTest {
 
     run(one, key, "clone", "web", "vm");
     write(one);
-    run(one, key, "commit", "vm");
+    run(one, key, "commit", "vm", "web");
     assertDisk(other, key, "web@2");
     run(other, key, "remove", "web@1");
     run(one, key, "undelete", "web@1");

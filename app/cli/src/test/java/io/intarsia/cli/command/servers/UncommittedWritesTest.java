@@ -192,7 +192,7 @@ class UncommittedWritesTest {
       host.write().close();
       assertThat(list("live").at("/0/writtenBytes").asLong()).isEqualTo(WRITTEN_BYTES);
       assertThat(refusal(other, "takeover", "vm")).contains("1.0 MiB of uncommitted writes");
-      good(owner, "commit", "vm");
+      good(owner, "commit", "vm", "web");
       assertThat(good(other, "takeover", "vm").text()).contains("web@2");
     }
   }
@@ -290,7 +290,7 @@ class UncommittedWritesTest {
         WritableDisk open = host.live.open("vm")) {
       new Random(2).nextBytes(disk);
       open.write(0, disk, 0, disk.length);
-      host.live.commit("vm", null, null, Progress.none());
+      host.live.commit("vm", "web", null, Progress.none());
       long before = cluster.sentBytes();
       assertThat(open.read(0, disk.length)).isEqualTo(disk);
       assertThat(cluster.sentBytes()).isEqualTo(before);
@@ -360,7 +360,7 @@ class UncommittedWritesTest {
     Path layer = owner.resolveSibling("local/live/2/layers/0");
     cluster.refuseUploads(path -> path.contains("/recovery/") && hasRecords(4));
     try {
-      assertThat(refusal(owner, "commit", "vm")).contains("may not be in the bucket yet");
+      assertThat(refusal(owner, "commit", "vm", "web")).contains("may not be in the bucket yet");
       assertOpensIntact();
       assertThat(layer).exists();
     } finally {

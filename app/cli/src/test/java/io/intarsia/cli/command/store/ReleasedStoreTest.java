@@ -89,11 +89,12 @@ class ReleasedStoreTest {
             : new String[] {"--store", path, "--key-file", key.toString()};
     assertDisksAreIntact(store);
     assertThat(run(store, "log").text()).contains("checkin  web@2").contains("clone ");
-    assertThat(Run.at(home, words(store, "commit", "vm")).err()).contains("'web' is locked;");
+    assertThat(Run.at(home, words(store, "commit", "vm", "web")).err())
+        .contains("'web' is locked;");
     run(store, "unlock", "web");
     run(store, "describe", "web", "from an older build");
     run(store, "rebuild", "catalog");
-    run(store, "commit", "vm");
+    run(store, "commit", "vm", "web");
     run(store, "checkout", "web@3", home.resolve("committed").toString());
     try (RandomAccessFile disk = new RandomAccessFile(home.resolve("committed").toFile(), "r")) {
       byte[] written = new byte[20];

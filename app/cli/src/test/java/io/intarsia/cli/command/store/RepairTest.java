@@ -125,7 +125,7 @@ class RepairTest {
     flip(dataPack(), 400_000);
     damaged("verify");
 
-    Run commit = Run.at(home, "commit", "vm");
+    Run commit = Run.at(home, "commit", "vm", "disk");
     assertThat(commit.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
     assertThat(commit.err()).contains("disk@2 is incomplete", "backing version is damaged");
 
