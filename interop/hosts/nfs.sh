@@ -22,7 +22,7 @@ expect 0 NFS intarsia checkin two.raw two
 wait $!
 
 intarsia -q clone one vm
-intarsia -q nbd live/vm --listen unix:nbd.sock &
+intarsia -q nbd live/vm --shared --listen unix:nbd.sock &
 server=$!
 until [ -S nbd.sock ]; do
   kill -0 $server

@@ -9,6 +9,7 @@ import io.intarsia.library.view.Digester;
 import io.intarsia.live.LiveImages;
 import io.intarsia.nbd.BootedExports;
 import io.intarsia.nbd.ClientRecords;
+import io.intarsia.nbd.Exports;
 import io.intarsia.nbd.LibraryExports;
 import io.intarsia.nbd.ListenAddress;
 import io.intarsia.nbd.NbdAddress;
@@ -38,7 +39,9 @@ final class TrainingVm {
         LiveImages live = new LiveImages(library);
         BootedExports exports =
             new BootedExports(
-                new LibraryExports(library, live, List.of(), false, false), library.boots(), live);
+                new LibraryExports(library, live, List.of(), false, Exports.Admission.ONE_WRITER),
+                library.boots(),
+                live);
         ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
         NbdServer _ =
             NbdServer.start(

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +59,7 @@ class NbdReconnectTest {
         serve(cli, socket.equals("tcp") ? "127.0.0.1:0" : "unix:" + directory.resolve("s"), before);
     String uri =
         socket.equals("tcp") ? "nbd://" + first.address() + "/" + export : first.uri(export);
-    try (Qemu vm = new Qemu(uri, oldClient.equals(ERROR) ? 1 : 60)) {
+    try (Qemu vm = new Qemu("-r", uri, oldClient.equals(ERROR) ? 1 : 60)) {
       try (first) {
         assertThat(vm.firstByte()).isEqualTo("01");
       }
@@ -70,10 +71,37 @@ class NbdReconnectTest {
                 .toArray());
       }
       try (Served _ = serve(cli, first.address(), after)) {
-        try (Qemu other = new Qemu(uri, 0)) {
+        try (Qemu other = new Qemu("-r", uri, 0)) {
           assertThat(other.firstByte()).isEqualTo(newClient);
         }
         assertThat(vm.firstByte()).isEqualTo(oldClient);
+      }
+    }
+  }
+
+  @Test
+  void onlyTheFirstProcessWritesBeforeAndAfterARestart() throws Exception {
+    Cli cli = Cli.create(directory.resolve("store"));
+    cli.good("checkin", disk(1), "a");
+    cli.good("clone", "a", "vm");
+    Served server = serve(cli, "unix:" + directory.resolve("s"), null);
+    String uri = server.uri("live/vm");
+    try (Qemu first = new Qemu("", uri, 60);
+        Qemu second = new Qemu("", uri, 1)) {
+      try (server) {
+        second.run("read 0 4k");
+        assertThat(first.writes(2)).isTrue();
+        assertThat(second.writes(3)).isFalse();
+        assertThat(second.firstByte()).isEqualTo("02");
+      }
+      try (Served _ = serve(cli, server.address(), null)) {
+        assertThat(second.writes(3)).isFalse();
+        assertThat(first.writes(4)).isTrue();
+        try (Qemu destination = new Qemu("", uri, 0)) {
+          assertThat(first.writes(5)).isTrue();
+          first.run("close");
+          assertThat(destination.writes(6)).isTrue();
+        }
       }
     }
   }
@@ -93,15 +121,25 @@ class NbdReconnectTest {
   private static final class Qemu implements AutoCloseable {
     private final Process process;
 
-    Qemu(String uri, int reconnectSeconds) throws IOException {
+    Qemu(String options, String uri, int reconnectSeconds) throws IOException {
       process = new ProcessBuilder("qemu-io").redirectErrorStream(true).start();
       untilPrompt();
-      run("open -r -o driver=raw,file.reconnect-delay=" + reconnectSeconds + " " + uri);
+      run(
+          "open "
+              + options
+              + " -o driver=raw,file.reconnect-delay="
+              + reconnectSeconds
+              + " "
+              + uri);
     }
 
     String firstByte() throws IOException {
       Matcher dump = Pattern.compile("00000000: +(\\w\\w)").matcher(run("read -v 0 1"));
       return dump.find() ? dump.group(1) : ERROR;
+    }
+
+    boolean writes(int value) throws IOException {
+      return run("write -P " + value + " 0 512").contains("wrote 512/512");
     }
 
     private String run(String command) throws IOException {

@@ -69,8 +69,8 @@ public final class BootedExports implements Exports, AutoCloseable {
   }
 
   @Override
-  public boolean admitOne() {
-    return exports.admitOne();
+  public Admission admission() {
+    return exports.admission();
   }
 
   @Override

@@ -117,13 +117,17 @@ public final class ClientRecords implements LocalClients {
   public synchronized void refuse(long origin) {
     String diskId = ClientFile.liveId(origin);
     refusals.merge(diskId, 1, Integer::sum);
-    connected.replaceAll((key, use) -> {
-      if (!use.diskId.equals(diskId)) {
-        return use;
-      }
-      save(key, REFUSED, key.peer.process().isEmpty() ? 0 : FOREVER);
-      return new Use(REFUSED, use.connections, 0);
-    });
+    connected.replaceAll((key, use) -> use.diskId.equals(diskId) ? refused(key, use) : use);
+  }
+
+  /** Refuses one client, so that it cannot become the writer by reconnecting. */
+  synchronized void refuse(Key key) {
+    connected.computeIfPresent(key, this::refused);
+  }
+
+  private Use refused(Key key, Use use) {
+    save(key, REFUSED, key.peer.process().isEmpty() ? 0 : FOREVER);
+    return new Use(REFUSED, use.connections, 0);
   }
 
   /** Includes the clients of other servers that use the same directory. */

@@ -5,15 +5,20 @@ import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A disk that clients have open. Its failures are logged and become protocol errors. */
 final class Export {
+  /** Time for the source of a migration to exit. */
+  private static final Duration WRITE_PATIENCE = Duration.ofSeconds(60);
+
   private final String name;
   private final ByteSource source;
   private final @Nullable WritableDisk disk;
   private final boolean single;
+  private final @Nullable WriteLock lock;
   private final Consumer<String> log;
 
   /** A full disk fails thousands of requests; log it only once. */
@@ -23,7 +28,9 @@ final class Export {
     this.name = name;
     this.source = source;
     this.disk = !rules.areReadOnly() && source instanceof WritableDisk writable ? writable : null;
-    this.single = rules.admitOne() && disk != null;
+    Exports.Admission admission = disk == null ? Exports.Admission.ALL : rules.admission();
+    this.single = admission == Exports.Admission.ONE_CONNECTION;
+    this.lock = admission == Exports.Admission.ONE_WRITER ? new WriteLock(WRITE_PATIENCE) : null;
     this.log = log;
   }
 
@@ -38,6 +45,11 @@ final class Export {
   /** Whether it is limited to one client at a time. */
   boolean isSingle() {
     return single;
+  }
+
+  /** Null if clients need none. */
+  @Nullable WriteLock lock() {
+    return lock;
   }
 
   boolean isReadOnly() {

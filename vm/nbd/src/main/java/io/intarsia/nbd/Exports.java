@@ -51,9 +51,17 @@ public interface Exports {
    */
   ByteSource open(String name) throws IOException;
 
-  /** Whether a writable disk is limited to one client at a time. */
-  default boolean admitOne() {
-    return false;
+  /** Who may use a writable disk at the same time. */
+  enum Admission {
+    ONE_CONNECTION,
+    /** Any clients, of which one process may write. The server needs {@link ClientRecords}. */
+    ONE_WRITER,
+    ALL
+  }
+
+  /** The default suits a private socket for one program. */
+  default Admission admission() {
+    return Admission.ALL;
   }
 
   /** Whether all exports are read-only. */

@@ -35,7 +35,7 @@ public final class LibraryExports implements Exports {
   private final @Nullable NodeDisks node;
   private final List<String> only;
   private final boolean areReadOnly;
-  private final boolean admitOne;
+  private final Admission admission;
 
   /** The names with version numbers that those in {@link #only} have stood for. */
   private final Set<String> numbered = ConcurrentHashMap.newKeySet();
@@ -46,9 +46,9 @@ public final class LibraryExports implements Exports {
       LiveImages live,
       List<String> only,
       boolean areReadOnly,
-      boolean admitOne)
+      Admission admission)
       throws LibraryException {
-    this(library, live, null, only, areReadOnly, admitOne);
+    this(library, live, null, only, areReadOnly, admission);
   }
 
   /** With a {@code node}, the live images of other hosts can be opened too. */
@@ -58,14 +58,14 @@ public final class LibraryExports implements Exports {
       @Nullable NodeDisks node,
       List<String> only,
       boolean areReadOnly,
-      boolean admitOne)
+      Admission admission)
       throws LibraryException {
     this.node = node;
     this.library = library;
     this.live = live;
     this.only = List.copyOf(only);
     this.areReadOnly = areReadOnly;
-    this.admitOne = admitOne;
+    this.admission = admission;
   }
 
   @Override
@@ -74,8 +74,8 @@ public final class LibraryExports implements Exports {
   }
 
   @Override
-  public boolean admitOne() {
-    return admitOne;
+  public Admission admission() {
+    return admission;
   }
 
   @Override

@@ -28,8 +28,17 @@ final class OpenExports {
   /** Clients share a disk, but not with those that were refused before they connected. */
   record Sharing(Exports.Disk disk, int refusals) {}
 
-  /** One connection's use of an export. The key is null if the server records no clients. */
-  record Handle(Export export, Sharing sharing, ClientRecords.@Nullable Key key) {}
+  /**
+   * One connection's use of an export.
+   *
+   * @param key null if the server records no clients
+   * @param writer null if the export has no write lock
+   */
+  record Handle(
+      Export export,
+      Sharing sharing,
+      ClientRecords.@Nullable Key key,
+      WriteLock.@Nullable Client writer) {}
 
   OpenExports(Exports exports, @Nullable ClientRecords records, Consumer<String> log) {
     this.exports = exports;
@@ -59,20 +68,33 @@ final class OpenExports {
   Handle acquire(String name, ClientChannel wire) throws IOException {
     if (records == null) {
       Sharing sharing = new Sharing(exports.resolve(name), 0);
-      return new Handle(share(name, sharing, wire.client()), sharing, null);
+      return new Handle(share(name, sharing, wire.client()), sharing, null, null);
     }
     return acquire(records, new ClientRecords.Key(wire.peer(), name), wire.client());
   }
 
   private Handle acquire(ClientRecords records, ClientRecords.Key key, String client)
       throws IOException {
-    if (records.diskId(key) == null) {
+    boolean isReconnecting = records.diskId(key) != null;
+    if (!isReconnecting) {
       exports.prepare(key.name());
     }
     Sharing sharing = assign(records, key);
     Handle handle;
     try {
-      handle = new Handle(share(key.name(), sharing, client), sharing, key);
+      Export export = share(key.name(), sharing, client);
+      WriteLock lock = export.lock();
+      Consumer<String> onRefusal =
+          reason -> {
+            records.refuse(key);
+            log.accept(export.name() + ": " + reason + "; if they are to share it, use --shared");
+          };
+      handle =
+          new Handle(
+              export,
+              sharing,
+              key,
+              lock == null ? null : lock.join(key.peer(), isReconnecting, onRefusal));
     } catch (IOException | RuntimeException e) {
       records.disconnect(key, Disconnect.REQUESTED);
       throw e;
@@ -194,6 +216,9 @@ final class OpenExports {
 
   /** Closes the export after its last client, without blocking other clients. */
   void release(Handle handle, Disconnect how) {
+    if (handle.writer != null) {
+      handle.writer.leave();
+    }
     boolean isLast =
         isLast(handle.sharing); // first, so that a disk without clients cannot be joined
     if (records != null && handle.key != null) {

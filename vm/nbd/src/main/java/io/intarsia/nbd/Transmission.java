@@ -174,12 +174,27 @@ final class Transmission {
     }
   }
 
-  private @Nullable RequestException rejection(Request request) {
+  private @Nullable RequestException rejection(Request request) throws IOException {
     try {
       request.check(session.export(), session.allocation());
+      awaitWriteLock(request);
       return null;
     } catch (RequestException e) {
       return e;
+    }
+  }
+
+  /** Before the request takes buffers, which the holder of the lock needs. */
+  private void awaitWriteLock(Request request) throws IOException, RequestException {
+    WriteLock.Client writer = session.handle().writer();
+    if (writer == null) {
+      return;
+    }
+    switch (request.command()) {
+      case Protocol.CMD_READ -> writer.beforeRead(request.offset() + request.length());
+      case Protocol.CMD_WRITE, Protocol.CMD_WRITE_ZEROES, Protocol.CMD_TRIM ->
+          writer.beforeWrite(() -> hasDisconnected() || leadership.hasEnded());
+      default -> {}
     }
   }
 

@@ -107,8 +107,8 @@ class NbdServerTest {
           }
 
           @Override
-          public boolean admitOne() {
-            return admitsOne;
+          public Admission admission() {
+            return admitsOne ? Admission.ONE_CONNECTION : Admission.ALL;
           }
 
           @Override

@@ -64,6 +64,10 @@ public abstract class DiskServerCommand extends LibraryCommand {
   private final Argument<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
   private final Argument<Boolean> single =
       flag("--single", "Allow only one client at a time for each live image.");
+  private final Argument<Boolean> shared =
+      flag(
+          "--shared",
+          "Let several processes write to a live image at once, as for a cluster file system.");
   private final Argument<Boolean> commitOnClose =
       flag(
           "--commit-on-close",
@@ -120,6 +124,7 @@ public abstract class DiskServerCommand extends LibraryCommand {
     refuseIf(
         certificate.isAbsent() && !authority.isAbsent(),
         "--tls-ca requires --tls-cert and --tls-key");
+    refuseIf(single.get() && shared.get(), "--single cannot be used with --shared");
     if (!listen.isAbsent()) {
       checkAddress(listen.get());
     }
@@ -163,7 +168,7 @@ public abstract class DiskServerCommand extends LibraryCommand {
             watch.stopping();
           };
       LibraryExports offered =
-          new LibraryExports(library, live, disks, exports.get(), readOnly.get(), single.get());
+          new LibraryExports(library, live, disks, exports.get(), readOnly.get(), admission());
       for (String name : exports.get()) {
         // Report a wrong name now, not to the first client.
         offered.open(offered.resolve(name).name()).close();
@@ -184,6 +189,13 @@ public abstract class DiskServerCommand extends LibraryCommand {
       }
     }
     return status.get();
+  }
+
+  private Exports.Admission admission() {
+    if (single.get()) {
+      return Exports.Admission.ONE_CONNECTION;
+    }
+    return shared.get() ? Exports.Admission.ALL : Exports.Admission.ONE_WRITER;
   }
 
   private @Nullable NodeDisks nodeDisks(

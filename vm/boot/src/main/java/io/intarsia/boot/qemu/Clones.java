@@ -146,7 +146,8 @@ public final class Clones implements AutoCloseable {
   }
 
   private void export(ScratchDirectory scratch) throws IOException {
-    Exports disks = prefetched(new LibraryExports(library, images, List.of(), false, false));
+    Exports disks =
+        prefetched(new LibraryExports(library, images, List.of(), false, Exports.Admission.ALL));
     Exports exports =
         new Exports() {
           @Override

@@ -18,6 +18,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.search.PathRanking;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.live.LiveImages;
+import io.intarsia.nbd.Exports;
 import io.intarsia.nbd.LibraryExports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -444,7 +445,8 @@ class GuestPathsTest {
     assertThat(visitor.get("/api/images/web/1/disks/vdb").statusCode()).isEqualTo(404);
     try (LiveImages live = new LiveImages(library);
         ByteSource disk =
-            new LibraryExports(LibraryServices.of(library), live, List.of(), true, false)
+            new LibraryExports(
+                    LibraryServices.of(library), live, List.of(), true, Exports.Admission.ALL)
                 .open("web/vdc")) {
       assertThat(disk.size()).isEqualTo(10 << 20);
     }

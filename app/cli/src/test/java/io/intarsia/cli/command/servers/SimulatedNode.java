@@ -16,6 +16,7 @@ import io.intarsia.live.move.MoveTiming;
 import io.intarsia.live.move.NodeDisks;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.nbd.ClientRecords;
+import io.intarsia.nbd.Exports;
 import io.intarsia.nbd.LibraryExports;
 import io.intarsia.nbd.NbdServer;
 import io.intarsia.nbd.ServedLiveImage;
@@ -145,7 +146,8 @@ final class SimulatedNode implements AutoCloseable {
             ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(socket));
         LibraryExports exports =
-            new LibraryExports(library, images, disks, List.of(), false, false);
+            new LibraryExports(
+                library, images, disks, List.of(), false, Exports.Admission.ONE_WRITER);
         NbdServer server =
             NbdServer.start(listener, exports, clients, null, SimulatedNode.this::log);
         servers.put(
