@@ -119,6 +119,7 @@ again=$((sent - (50 << 20)))
 echo "sent again: $again bytes"
 [ $again -le 64000000 ] || fail "too much was sent again"
 "$program" -q --store second init
+"$program" -q --store second config accept.decrypted on
 "$program" -q --store second pull large "$vault"
 "$program" -q --store second checkout large large.back
 cmp large.raw large.back

@@ -11,6 +11,8 @@ package io.intarsia.store;
  *     enforced by the store itself
  * @param readCacheBytes the size of this host's read cache: 0 chooses it by the free space, and -1
  *     turns the cache off; only {@code Library} reads and changes it
+ * @param acceptsDecrypted whether this store, if it is not encrypted, takes copies of encrypted
+ *     stores and disks; not enforced by the store itself
  */
 public record StoreSettings(
     StoreOptions options,
@@ -18,7 +20,8 @@ public record StoreSettings(
     boolean checksFrames,
     boolean heals,
     int accessOfAll,
-    long readCacheBytes) {
+    long readCacheBytes,
+    boolean acceptsDecrypted) {
   public StoreSettings {
     if (readCacheBytes < -1) {
       throw new IllegalArgumentException("invalid size of the read cache: " + readCacheBytes);
@@ -29,6 +32,17 @@ public record StoreSettings(
     }
   }
 
+  /** Accepts no decrypted data. */
+  public StoreSettings(
+      StoreOptions options,
+      GcPolicy gc,
+      boolean checksFrames,
+      boolean heals,
+      int accessOfAll,
+      long readCacheBytes) {
+    this(options, gc, checksFrames, heals, accessOfAll, readCacheBytes, false);
+  }
+
   /** Chooses the size of the read cache automatically. */
   public StoreSettings(
       StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals, int accessOfAll) {
@@ -37,7 +51,8 @@ public record StoreSettings(
 
   /** These settings with another {@link #readCacheBytes}. */
   public StoreSettings withReadCacheBytes(long bytes) {
-    return new StoreSettings(options, gc, checksFrames, heals, accessOfAll, bytes);
+    return new StoreSettings(
+        options, gc, checksFrames, heals, accessOfAll, bytes, acceptsDecrypted);
   }
 
   /** Makes new images private to their owners. */

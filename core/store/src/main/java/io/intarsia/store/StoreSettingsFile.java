@@ -21,6 +21,9 @@ public final class StoreSettingsFile {
   /** Used only while removed versions are kept, which the gc of older releases would free. */
   private static final int UNDELETE_VERSION = 2;
 
+  /** Used only while its flag is set, which older releases would read as "no frame checks". */
+  private static final int DECRYPTED_VERSION = 3;
+
   private static final int PARITY_DISABLED = 10;
   private static final int DEFAULT_ACCESS = 11;
   private static final int KEEP_DAYS = 12;
@@ -32,12 +35,13 @@ public final class StoreSettingsFile {
   private static final int SLACK = 34;
   private static final int AUTO = 36;
   private static final int FRAME_CHECKS_DISABLED = 38;
+  private static final int ACCEPTS_DECRYPTED = 39;
   private static final int CHECKSUM = 40;
 
   private StoreSettingsFile() {}
 
   /** Falls back to the options in the header if the settings were never changed. */
-  static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
+  public static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
     byte[] bytes = files(blobs, header).read();
     return bytes == null ? StoreSettings.first(header) : decode(KEY, bytes, header);
   }
@@ -49,7 +53,8 @@ public final class StoreSettingsFile {
 
   static byte[] encode(StoreSettings settings) {
     byte[] bytes = new byte[LENGTH];
-    Magic.put(bytes, MAGIC, settings.gc().undeleteDays() == 0 ? VERSION : UNDELETE_VERSION);
+    int version = settings.gc().undeleteDays() == 0 ? VERSION : UNDELETE_VERSION;
+    Magic.put(bytes, MAGIC, settings.acceptsDecrypted() ? DECRYPTED_VERSION : version);
     LittleEndian.put16(bytes, UNDELETE_DAYS, settings.gc().undeleteDays());
     bytes[PARITY_DISABLED] = (byte) (settings.heals() ? 0 : 1);
     bytes[DEFAULT_ACCESS] = (byte) settings.accessOfAll();
@@ -64,7 +69,8 @@ public final class StoreSettingsFile {
     LittleEndian.put16(bytes, REWRITE_BELOW, settings.gc().rewriteBelow());
     LittleEndian.put16(bytes, SLACK, settings.gc().slack());
     LittleEndian.put16(bytes, AUTO, settings.gc().auto());
-    LittleEndian.put16(bytes, FRAME_CHECKS_DISABLED, settings.checksFrames() ? 0 : 1);
+    bytes[FRAME_CHECKS_DISABLED] = (byte) (settings.checksFrames() ? 0 : 1);
+    bytes[ACCEPTS_DECRYPTED] = (byte) (settings.acceptsDecrypted() ? 1 : 0);
     LittleEndian.put64(bytes, CHECKSUM, TwinCrc.of(bytes, 0, CHECKSUM));
     return bytes;
   }
@@ -74,7 +80,7 @@ public final class StoreSettingsFile {
       throw new DamagedException(file, "expected " + LENGTH + " bytes, found " + bytes.length);
     }
     try {
-      int version = Math.clamp(Magic.version(bytes), VERSION, UNDELETE_VERSION);
+      int version = Math.clamp(Magic.version(bytes), VERSION, DECRYPTED_VERSION);
       Magic.check(file, bytes, MAGIC, version, CHECKSUM);
       StoreOptions options =
           new StoreOptions(
@@ -93,9 +99,11 @@ public final class StoreSettingsFile {
       return new StoreSettings(
           options,
           gc,
-          LittleEndian.u16(bytes, FRAME_CHECKS_DISABLED) == 0,
+          bytes[FRAME_CHECKS_DISABLED] == 0,
           bytes[PARITY_DISABLED] == 0,
-          bytes[DEFAULT_ACCESS]);
+          bytes[DEFAULT_ACCESS],
+          0,
+          bytes[ACCEPTS_DECRYPTED] != 0);
     } catch (IllegalArgumentException e) {
       throw new DamagedException(file, String.valueOf(e.getMessage()));
     }

@@ -43,8 +43,14 @@ class SettingsTest {
         new StoreSettings(
             new StoreOptions(4 << 10, 64 << 10, 1 << 20, 7),
             new GcPolicy(70, 200, 25, 14, 0),
-            false,
+            true,
+            true,
+            0,
+            0,
             true);
+    change(changed);
+    assertThat(settings()).isEqualTo(changed);
+    changed = new StoreSettings(changed.options(), changed.gc(), false, true);
     change(changed);
     assertThat(settings()).isEqualTo(changed);
     assertThat(Store.header(StoreBackend.of(directory)).options()).isEqualTo(Samples.SMALL);
@@ -65,7 +71,7 @@ class SettingsTest {
         .startsWith('I', 'N', 'T', 'S', 'E', 'T', 'T', '\n', 1, 0)
         .containsSubsequence(0, 0, 16, 0, 3, 0, 0, 0, 0, 0, 0, 4, 0, 0, 0, 0, 50, 0, 3, 0, 0, 0);
     byte[] newer = bytes.clone();
-    newer[8] = 3;
+    newer[8] = 4;
     LittleEndian.put64(newer, 40, TwinCrc.of(newer, 0, 40));
     Files.write(directory.resolve("settings"), newer);
     assertThatThrownBy(this::settings).isInstanceOf(TooNewException.class);

@@ -222,9 +222,12 @@ class BackupTest {
         esac
         """);
 
-    assertThat(backUp("vault").path("warnings").toString())
-        .contains("decrypted data of vdb, and the store is not encrypted")
-        .doesNotContain("scratch");
+    Cli.Outcome refused = resident.run(cli, "backup", "vault");
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.err()).contains("vdb is encrypted", "accept.decrypted");
+    assertThat(cli.json("list")).isEmpty();
+    cli.good("config", "accept.decrypted", "on");
+    assertThat(backUp("vault").path("warnings").toString()).doesNotContain("scratch");
     assertThat(work.resolve("job.xml"))
         .content()
         .containsSubsequence("vdb.scratch", "<encryption format='luks'");

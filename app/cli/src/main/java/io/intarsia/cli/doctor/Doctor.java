@@ -5,9 +5,12 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.Intarsia;
+import io.intarsia.library.backup.DecryptedCopies;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.maintain.backend.vm.SmallVm;
+import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +73,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
         findings.put(probe.getKey(), Scope.of(probe.getKey()).explain(probe.getValue().await()));
       }
       warnOfSharedDisk(findings);
+      warnOfDroppedEncryption(findings);
       if (!wantsBackups && isNotSetUpForBackups(findings, probes)) {
         NEEDED_ONLY_BY_BACKUPS.forEach(
             name -> findings.computeIfPresent(name, (_, finding) -> finding.atMostWarning()));
@@ -89,16 +93,46 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
       return;
     }
     Path directory = program.stores().storeDirectory();
+    warnOfStore(
+        findings,
+        SharedDisk.REMEDY,
+        () ->
+            Files.isDirectory(directory)
+                ? SharedDisk.warning(virsh, directory, Vm.all(virsh))
+                : null);
+  }
+
+  private void warnOfDroppedEncryption(Map<String, Finding> findings) throws IOException {
+    Finding store = Objects.requireNonNull(findings.get("store"));
+    if (store.status() == Finding.Status.FAILED) {
+      return;
+    }
+    boolean hasLibvirt =
+        Objects.requireNonNull(findings.get("libvirt")).status() != Finding.Status.FAILED;
+    Path settings = Path.of(NightlyRun.DEFAULT_JOB);
+    Map<String, String> environment = program.streams().environment();
+    warnOfStore(
+        findings,
+        DecryptedCopies.REMEDY,
+        () -> {
+          var job = new NightlySettings(settings, NightlySettings.VARIABLES, environment);
+          return new EncryptionCheck(program, job).problem(hasLibvirt ? virsh : null);
+        });
+  }
+
+  /** Adds the problem, if there is one, to the store's finding. A failed search adds nothing. */
+  private void warnOfStore(
+      Map<String, Finding> findings, String remedy, Callable<@Nullable String> search)
+      throws IOException {
+    Finding store = Objects.requireNonNull(findings.get("store"));
     Probe probe =
         new Probe(
             () -> {
-              String warning =
-                  Files.isDirectory(directory)
-                      ? SharedDisk.warning(virsh, directory, Vm.all(virsh))
-                      : null;
-              return warning == null
+              String problem = search.call();
+              String advice = store.advice() == null ? remedy : store.advice() + "; " + remedy;
+              return problem == null
                   ? store
-                  : Finding.warning(store.summary() + "; " + warning, SharedDisk.REMEDY);
+                  : Finding.warning(store.summary() + "; " + problem, advice);
             },
             timeout);
     try {

@@ -25,6 +25,10 @@ public enum Setting {
       "gc.keep-days", "days that a cluster keeps deleted files, for database backups", Unit.DAYS),
   UNDELETE_DAYS("undelete.days", "days that gc keeps removed versions for 'undelete'", Unit.DAYS),
   ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS),
+  ACCEPT_DECRYPTED(
+      "accept.decrypted",
+      "store copies of encrypted stores and disks without encryption",
+      Unit.ON_OFF),
   READ_CACHE_SIZE(
       "read-cache.size",
       "disk space for the decompressed data of running VMs, or off",
@@ -73,6 +77,7 @@ public enum Setting {
       case GC_KEEP_DAYS -> settings.gc().keepDays();
       case UNDELETE_DAYS -> settings.gc().undeleteDays();
       case ACCESS_DEFAULT -> settings.accessOfAll();
+      case ACCEPT_DECRYPTED -> settings.acceptsDecrypted() ? 1 : 0;
       case READ_CACHE_SIZE -> settings.readCacheBytes();
     };
   }
@@ -122,7 +127,9 @@ public enum Setting {
     boolean heals = this == HEALING ? number != 0 : settings.heals();
     int accessOfAll = this == ACCESS_DEFAULT ? clamped : settings.accessOfAll();
     long cacheBytes = this == READ_CACHE_SIZE ? number : settings.readCacheBytes();
-    return new StoreSettings(newOptions, newGc, checksFrames, heals, accessOfAll, cacheBytes);
+    boolean acceptsDecrypted = this == ACCEPT_DECRYPTED ? number != 0 : settings.acceptsDecrypted();
+    return new StoreSettings(
+        newOptions, newGc, checksFrames, heals, accessOfAll, cacheBytes, acceptsDecrypted);
   }
 
   private enum Unit {

@@ -160,6 +160,7 @@ public final class Dispatch {
       case BACKUP_STORE_LOCATION -> result = backups().locationId();
       case BACKUP_FORGET -> backups().forget(arg());
       case BACKUP_STORE_ENCRYPTED -> result = backups().isEncrypted();
+      case BACKUP_STORE_ACCEPTS -> result = backups().acceptsEncryptedSources();
       case NIGHTLY_RECORD -> backups().recordRun(arg());
       case NIGHTLY_PROGRESS -> backups().recordProgress(arg());
       case NIGHTLY_LATEST -> result = backups().latestRuns();

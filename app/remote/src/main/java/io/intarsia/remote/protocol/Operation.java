@@ -122,6 +122,7 @@ public enum Operation {
   BACKUP_STORE_LOCATION(BackupRecords.class),
   BACKUP_FORGET(BackupRecords.class),
   BACKUP_STORE_ENCRYPTED(BackupRecords.class),
+  BACKUP_STORE_ACCEPTS(BackupRecords.class),
   NIGHTLY_RECORD(BackupRecords.class),
   NIGHTLY_PROGRESS(BackupRecords.class),
   NIGHTLY_LATEST(BackupRecords.class),

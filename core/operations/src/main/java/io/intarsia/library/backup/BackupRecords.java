@@ -20,6 +20,9 @@ public interface BackupRecords {
   /** Whether the store is encrypted. */
   boolean isEncrypted() throws IOException;
 
+  /** Whether the store is encrypted, or its administrator lets it hold decrypted data. */
+  boolean acceptsEncryptedSources() throws IOException;
+
   /** Records an attempt. Requires permission to add versions to its image. */
   void report(BackupAttempt attempt) throws IOException;
 

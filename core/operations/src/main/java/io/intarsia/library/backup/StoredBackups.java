@@ -54,6 +54,12 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   }
 
   @Override
+  public boolean acceptsEncryptedSources() throws IOException {
+    return isEncrypted()
+        || workspaces.call(workspace -> workspace.store().settings().acceptsDecrypted());
+  }
+
+  @Override
   public void report(BackupAttempt attempt) throws IOException {
     workspaces.run(workspace -> {
       workspace.requireWritable();

@@ -110,7 +110,7 @@ record JobCheckIn(
         library.checkIn(
             new GivenMachine(disks, files, base), request(image, consistency), progress);
     version.notes().forEach(progress::note);
-    warnOfPlaintext();
+    warnOfPlainScratch();
     List<BackupResult.Disk> read = new ArrayList<>();
     for (VmDisk disk : vm.disks()) {
       RemoteDisk bytes = served.get(read.size());
@@ -171,27 +171,11 @@ record JobCheckIn(
     return new SwapSearch(vm, tracking, last);
   }
 
-  private void warnOfPlaintext() {
-    List<String> encrypted =
-        vm.disks().stream().filter(VmDisk::isEncrypted).map(VmDisk::target).toList();
-    if (encrypted.isEmpty()) {
-      return;
-    }
-    if (job.whyScratchIsPlain() != null) {
+  private void warnOfPlainScratch() {
+    if (vm.disks().stream().anyMatch(VmDisk::isEncrypted) && job.whyScratchIsPlain() != null) {
       progress.note(
           "the scratch files held decrypted data, because they could not be encrypted: "
               + job.whyScratchIsPlain());
-    }
-    String stored = "the backup holds the decrypted data of " + String.join(", ", encrypted);
-    try {
-      if (!library.backups().isEncrypted()) {
-        progress.note(
-            stored
-                + ", and the store is not encrypted; back up to a store created with 'intarsia"
-                + " init --encrypt'");
-      }
-    } catch (IOException e) {
-      progress.note(stored + "; cannot tell whether the store is encrypted: " + e.getMessage());
     }
   }
 

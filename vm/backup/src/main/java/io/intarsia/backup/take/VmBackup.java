@@ -12,6 +12,7 @@ import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription.Consistency;
+import io.intarsia.library.backup.DecryptedCopies;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -136,6 +137,11 @@ public record VmBackup(
       Consistency unfrozen,
       boolean mayRetry)
       throws IOException {
+    for (VmDisk disk : vm.disks()) {
+      if (disk.isEncrypted()) {
+        DecryptedCopies.requireAccepted("the disk " + disk.target(), library.backups());
+      }
+    }
     long logBytes = vm.logBytes();
     Batch afterBegin = new Batch(virsh);
     Batch.Reply<String> definition =

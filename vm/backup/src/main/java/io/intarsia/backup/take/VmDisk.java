@@ -96,7 +96,11 @@ record VmDisk(Xml xml, @Nullable Path file, String source, JsonNode qcow2) {
 
   /** Whether QEMU decrypts it, or one of its backing files. */
   boolean isEncrypted() {
-    return xml.tree().anyMatch(each -> each.name().equals("encryption"));
+    return isEncrypted(xml);
+  }
+
+  static boolean isEncrypted(Xml disk) {
+    return disk.tree().anyMatch(each -> each.name().equals("encryption"));
   }
 
   /** The names of the persistent bitmaps in its file. */

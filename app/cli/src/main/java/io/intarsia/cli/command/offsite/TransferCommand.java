@@ -22,6 +22,7 @@ import io.intarsia.directory.DirectoryMaintenance;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.backup.DecryptedCopies;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
@@ -201,6 +202,7 @@ public final class TransferCommand extends LibraryCommand {
     RateLimit rate = limit.orElse(RateLimit.NONE);
     int status = ExitStatus.DONE;
     try (LibraryServices other = other(store)) {
+      requireEncryptionKept(isPush ? library : other, isPush ? other : library);
       Transfer from = (isPush ? library : other).transfer();
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
@@ -290,6 +292,13 @@ public final class TransferCommand extends LibraryCommand {
     double seconds = (System.nanoTime() - start) / 1e9;
     printReport(json -> json(json, done, seconds), text -> text(text, done));
     return status;
+  }
+
+  private static void requireEncryptionKept(LibraryServices from, LibraryServices to)
+      throws IOException {
+    if (Retries.whileBroken(() -> from.backups().isEncrypted())) {
+      DecryptedCopies.requireAccepted("the source store", to.backups());
+    }
   }
 
   /**

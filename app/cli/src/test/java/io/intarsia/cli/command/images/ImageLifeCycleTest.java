@@ -200,6 +200,7 @@ class ImageLifeCycleTest {
         """);
     String host = home + "/host";
     Run.good(home, "--store", home + "/own", "init");
+    Run.good(home, "--store", home + "/own", "config", "accept.decrypted", "on");
     Run.good(home, "--store", host, "init");
     Run.good(home, "--store", host, "checkin", home + "/4.raw", "db");
     Run.good(home, "--store", host, "checkin", home + "/5.raw", "db");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,22 @@ class DoctorCommandTest {
     List<String> before = files();
     assertThat(doctor().text()).containsPattern("(ok|warning) +store .*\\(encrypted");
     assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void findsAPushThatWouldDropEncryption() throws IOException {
+    Path key = Files.writeString(home.resolve("key"), "01".repeat(32));
+    String far = home + "/far";
+    Run.good(home, "init", "--encrypt", "--key-file", key.toString());
+    Run.good(home, "--store", far, "init");
+    Map<String, String> environment = Map.of("HOME", home.toString(), "INTARSIA_BACKUP_PUSH", far);
+    String[] words = {
+      "doctor", "--timeout", "600", "--connect", "qemu+unix:///system?socket=" + home + "/none"
+    };
+    assertThat(Run.in(environment, false, words).text())
+        .containsPattern("warning +store .*cannot push to .*far.*\n +-> .*accept.decrypted");
+    Run.good(home, "--store", far, "config", "accept.decrypted", "on");
+    assertThat(Run.in(environment, false, words).text()).doesNotContain("cannot push");
   }
 
   @Test

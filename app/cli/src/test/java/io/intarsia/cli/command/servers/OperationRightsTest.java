@@ -512,6 +512,10 @@ class OperationRightsTest {
     addRule(STRANGER, "BackupRecords.locationId()", user -> user.library.backups().locationId());
     addRule(STRANGER, "BackupRecords.isEncrypted()", user -> user.library.backups().isEncrypted());
     addRule(
+        STRANGER,
+        "BackupRecords.acceptsEncryptedSources()",
+        user -> user.library.backups().acceptsEncryptedSources());
+    addRule(
         WRITER,
         "BackupRecords.report(BackupAttempt)",
         user -> user.library.backups().report(attempt));

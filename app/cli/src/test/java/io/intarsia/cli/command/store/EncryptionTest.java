@@ -76,6 +76,25 @@ class EncryptionTest {
     return run;
   }
 
+  @Test
+  void aPlainStoreTakesCopiesOnlyByItsOwnSetting() {
+    init();
+    runSuccessfully("checkin", image.toString(), "secret");
+    String plain = home + "/plain";
+    Run.good(home, "--store", plain, "init");
+    String[] pull = {
+      "--store", plain, "pull", "secret", home + "/.intarsia", "--from-key-file", key.toString()
+    };
+    for (Run run : List.of(runWithKey(key, "push", "--all", plain), Run.at(home, pull))) {
+      assertThat(run.status()).isEqualTo(1);
+      assertThat(run.err()).contains("config accept.decrypted on");
+    }
+    assertThat(Run.json(home, "--store", plain, "list")).isEmpty();
+
+    Run.good(home, "--store", plain, "config", "accept.decrypted", "on");
+    runSuccessfully("push", "secret", plain);
+  }
+
   private void assertRoundTrip(String version) throws IOException {
     Path out = home.resolve("out.raw");
     runSuccessfully("checkout", version, out.toString());

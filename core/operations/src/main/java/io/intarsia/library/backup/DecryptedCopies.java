@@ -1,0 +1,21 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+
+/** Keeps encrypted data out of plain stores, unless their administrator has chosen otherwise. */
+public final class DecryptedCopies {
+  public static final String REMEDY =
+      "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted on' for the destination store";
+
+  private DecryptedCopies() {}
+
+  /**
+   * @param source names the encrypted data, as in "the disk vda"
+   */
+  public static void requireAccepted(String source, BackupRecords destination) throws IOException {
+    if (!destination.acceptsEncryptedSources()) {
+      throw new LibraryException(source + " is encrypted, but its copy would not be; " + REMEDY);
+    }
+  }
+}
