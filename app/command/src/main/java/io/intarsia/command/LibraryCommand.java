@@ -7,6 +7,7 @@ import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.FileArguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
@@ -18,6 +19,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.VmMarker;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,6 +95,13 @@ public abstract class LibraryCommand extends Subcommand {
 
   protected final RetentionOptions retentionOptions() {
     return new RetentionOptions(this);
+  }
+
+  /** The path of a file that the command will replace or overwrite. */
+  protected final Path outputFile(String name) throws IOException {
+    Path file = FileArguments.path(name);
+    program.stores().requireOutside(file);
+    return file;
   }
 
   /** Starts to collect what a result does not cover. Each command that reads guests' files must. */

@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.FileArguments;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
@@ -299,6 +300,18 @@ public final class StoreAccess {
 
   public @Nullable Path keyFile() {
     return keyFile.orNull();
+  }
+
+  /** Refuses an output that would replace the store's key, its cluster file or one of its files. */
+  public void requireOutside(Path output) throws IOException {
+    FileArguments.requireDistinct(output, keyFile.isAbsent() ? jobKeyFile : keyFile.get());
+    if (opensStoreItself()
+        && mirror() == null
+        && Files.isRegularFile(output)
+        && output.toRealPath().startsWith(storeDirectory().toRealPath())) {
+      throw new LibraryException(
+          "'" + output + "' is part of the store; specify another file as the output");
+    }
   }
 
   /** Refuses to create an unencrypted store while a key is configured. */

@@ -53,7 +53,7 @@ public final class DeployCommand extends LibraryCommand {
         library.deploy(
             new DeployRequest(
                 chosen.image(),
-                FileArguments.path(file.get()),
+                outputFile(file.get()),
                 chosen.number(),
                 cached == null ? null : LocalPath.ofCache(FileArguments.path(cached))),
             program.progress());

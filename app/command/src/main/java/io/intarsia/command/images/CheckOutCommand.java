@@ -209,7 +209,7 @@ public final class CheckOutCommand extends LibraryCommand {
     CheckOutRequest request =
         new CheckOutRequest(
             chosen.image(),
-            toStandardOutput() ? null : FileArguments.path(file.get()),
+            toStandardOutput() ? null : outputFile(file.get()),
             format(),
             chosen.number(),
             true,

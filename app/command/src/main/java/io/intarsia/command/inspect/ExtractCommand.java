@@ -129,10 +129,10 @@ public final class ExtractCommand extends LibraryCommand {
       }
       return library.extractTar(expanded, program.streams().out(), program.progress());
     }
-    Path directory = FileArguments.path(directory());
     if (toFile.get()) {
-      return extractFile(library, expanded, directory);
+      return extractFile(library, expanded, outputFile(directory()));
     }
+    Path directory = FileArguments.path(directory());
     announce(library, expanded);
     ExtractResult result = new ExtractResult(List.of(), 0, List.of(), 0);
     boolean isNew = !Files.exists(directory);

@@ -75,6 +75,7 @@ public final class SbomCommand extends LibraryCommand {
       out.flush();
     } else {
       if (!STANDARD_STREAMS.matcher(output.get().toString()).matches()) {
+        program.stores().requireOutside(output.get());
         OutputGuard.requireUnused(output.get());
       }
       Files.write(output.get(), document.toByteArray());

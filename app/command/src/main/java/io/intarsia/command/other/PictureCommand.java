@@ -92,11 +92,19 @@ public final class PictureCommand extends Subcommand {
     Path from = file.get();
     switch (stepArgument.get()) {
       case keygen -> steps.makeKey(from);
-      case sense -> steps.sense(from, key.get(), samples.get(), output.orElse(samplesFile(from)));
-      case solve -> steps.solve(from, output.orElse(answerFile(from)));
-      case recover -> steps.recover(from, answer.orNull(), key.get(), output.get());
+      case sense ->
+          steps.sense(from, key.get(), samples.get(), distinct(output.orElse(samplesFile(from))));
+      case solve -> steps.solve(from, distinct(output.orElse(answerFile(from))));
+      case recover -> steps.recover(from, answer.orNull(), key.get(), distinct(output.get()));
     }
     return ExitStatus.DONE;
+  }
+
+  private Path distinct(Path target) throws IOException {
+    for (Argument<Path> input : List.of(file, answer, key)) {
+      FileArguments.requireDistinct(target, input.orNull());
+    }
+    return target;
   }
 
   private static Path samplesFile(Path picture) {

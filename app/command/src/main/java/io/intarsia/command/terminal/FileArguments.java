@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Validates local file names given by the user. */
 public final class FileArguments {
@@ -38,5 +39,17 @@ public final class FileArguments {
       throw new NoSuchFileException(name);
     }
     return file;
+  }
+
+  /** Refuses an output that is an input, under any of its names, as {@code cp} does. */
+  public static void requireDistinct(Path output, @Nullable Path input) throws IOException {
+    if (input != null
+        && Files.isRegularFile(input)
+        && Files.exists(output)
+        && Files.isSameFile(input, output)) {
+      throw new LibraryException(
+          "the output '%s' and the input '%s' are the same file; specify another output"
+              .formatted(output, input));
+    }
   }
 }
