@@ -6,6 +6,7 @@ import io.intarsia.command.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,5 +52,18 @@ class OutputFilesTest {
     assertThat(run.err()).contains(error);
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(home.resolve(input)).hasBinaryContent(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.raw, checkout web ~/a.raw",
+    "a.qcow2, checkout web ~/a.qcow2 --format qcow2 --compress zstd",
+    "layers/web@1.qcow2, checkout web ~/layers --layers",
+    "b.raw, deploy web ~/b.raw"
+  })
+  void aNewDiskIsPrivate(String disk, String command) throws IOException {
+    Run.good(home, words(command + " --key-file ~/key"));
+    assertThat(Files.getPosixFilePermissions(home.resolve(disk)))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 }

@@ -49,12 +49,19 @@ public final class NewFile implements AutoCloseable {
             : null;
   }
 
-  /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
+  /**
+   * Starts a file for a guest's data. Unless it replaces a file, only its owner can read it. Throws
+   * {@link UnwritableException} if the directory does not allow it.
+   */
   public static NewFile create(Path target) throws IOException {
     return create(new Target(target, true));
   }
 
   static NewFile create(Target target) throws IOException {
+    return create(target, "rw-------");
+  }
+
+  private static NewFile create(Target target, String newMode) throws IOException {
     OutputGuard.requireUnused(target.path());
     Path absolute = target.path().toAbsolutePath();
     Path name = absolute.getFileName();
@@ -67,13 +74,18 @@ public final class NewFile implements AutoCloseable {
               temporary,
               Set.of(
                   StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
-              permissions(absolute));
+              permissions(absolute, newMode));
       temporary.toFile().deleteOnExit();
       return new NewFile(
           absolute, temporary, channel, target.syncs() ? Sync.DATA_AND_NAME : Sync.NONE);
     } catch (FileSystemException e) {
       throw UnwritableException.ofCreation(target.path().toString(), e);
     }
+  }
+
+  /** Like {@link #create(Path)}, for a file without secrets, whose mode follows the umask. */
+  public static NewFile createShared(Path target) throws IOException {
+    return create(new Target(target, true), "rw-rw-rw-");
   }
 
   /** Starts a file that only its owner can read. Its data is synced, but not its directory. */
@@ -95,12 +107,11 @@ public final class NewFile implements AutoCloseable {
    * The new file starts with the replaced file's permissions, so it is never readable by more
    * users.
    */
-  private static FileAttribute<?>[] permissions(Path replaced) throws IOException {
-    return Files.isRegularFile(replaced)
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(replaced))
-        }
-        : new FileAttribute<?>[0];
+  private static FileAttribute<?> permissions(Path replaced, String newMode) throws IOException {
+    return PosixFilePermissions.asFileAttribute(
+        Files.isRegularFile(replaced)
+            ? Files.getPosixFilePermissions(replaced)
+            : PosixFilePermissions.fromString(newMode));
   }
 
   /** The file's path until it is renamed. */

@@ -18,7 +18,7 @@ class NewFileTest {
   /** Matches {@code cp}, and also applies to the temporary file. */
   @Test
   void preservesThePermissionsOfTheReplacedFile(@TempDir Path directory) throws IOException {
-    Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rw-------");
+    Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rwx------");
     Path file =
         Files.createFile(
             directory.resolve("disk"), PosixFilePermissions.asFileAttribute(ownerOnly));

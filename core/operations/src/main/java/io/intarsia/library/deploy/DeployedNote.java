@@ -174,7 +174,7 @@ public record DeployedNote(
   }
 
   private static void write(Path file, String text) throws IOException {
-    try (NewFile note = NewFile.create(beside(file))) {
+    try (NewFile note = NewFile.createShared(beside(file))) {
       note.channel().write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
       note.keep();
     }
