@@ -69,15 +69,16 @@ class LargeLibraryTest {
         "scan --all --advisories ~/osv",
         "verify --store ~/damaged"
       })
-  void aLongListIsShortenedWithAWarningAndIsCompleteInJson(String command) {
-    Run text = run(false, command);
+  void aLongListIsShortenedOnlyOnATerminal(String command) {
+    Run text = run(true, command);
     assertThat(text.text()).containsPattern("image10@1.* and \\d+ more");
     assertThat((text.text() + text.err()).lines()).allMatch(line -> line.length() <= 200);
     assertThat(text.err()).containsOnlyOnce("long lists were shortened");
 
-    Run json = run(false, command + " --json");
-    assertThat(json.text()).contains(IMAGES);
-    assertThat(json.text() + json.err()).doesNotContainPattern("and \\d+ more|shortened");
+    for (Run whole : List.of(run(false, command), run(true, command + " --json"))) {
+      assertThat(whole.text()).contains(IMAGES);
+      assertThat(whole.text() + whole.err()).doesNotContainPattern("and \\d+ more|shortened");
+    }
   }
 
   @ParameterizedTest

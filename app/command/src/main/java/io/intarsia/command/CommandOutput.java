@@ -78,18 +78,24 @@ public final class CommandOutput {
     return program.isQuiet() ? new TextOutput(OutputStream.nullOutputStream(), false) : text();
   }
 
-  /** Shortens long lists, unless the user has asked for JSON or cannot repeat the command. */
+  /**
+   * Shortens long lists on a terminal, unless the user has asked for JSON or cannot repeat the
+   * command.
+   */
   public synchronized Shortening shortening() {
     if (shortening == null) {
       shortening =
-          program.json() || program.isRunByServer() || program.isNightlyStep()
+          !streams.outIsTerminal()
+                  || program.json()
+                  || program.isRunByServer()
+                  || program.isNightlyStep()
               ? Shortening.none()
-              : Shortening.ofText(streams.outIsTerminal());
+              : Shortening.forTerminal();
     }
     return shortening;
   }
 
-  /** Says how to see what the command has left out. Standard output may have gone to a filter. */
+  /** Says how to see what the command has left out. */
   public void noteShortening() {
     shortening().warnings().forEach(this::note);
   }

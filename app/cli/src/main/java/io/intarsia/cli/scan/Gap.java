@@ -49,10 +49,11 @@ record Gap(
         file.isEmpty()
             ? shortening.line("not checked: ", VersionNumbers.byImage(images), ": " + reason)
             : "not checked: " + file + ": " + reason);
-    Stream.concat(libraries.stream(), systemPackages.stream().limit(MAX_SHOWN))
+    int shown = shortening.omitsRows() ? MAX_SHOWN : systemPackages.size();
+    Stream.concat(libraries.stream(), systemPackages.stream().limit(shown))
         .forEach(each -> lines.add("  " + each));
-    if (systemPackages.size() > MAX_SHOWN) {
-      lines.add("  and " + (systemPackages.size() - MAX_SHOWN) + " more, which --json lists");
+    if (systemPackages.size() > shown) {
+      lines.add("  and " + (systemPackages.size() - shown) + " more, which --json lists");
     }
     return lines;
   }

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Keeps the text of one command readable in a large library, and remembers what it has left out.
- * Lists within a line are shortened wherever the text goes. Rows are omitted only on a terminal,
- * because a program that reads the text needs each of them.
+ * Lists are shortened and rows omitted only on a terminal, because a program that reads the text
+ * needs all of it.
  */
 public final class Shortening {
   /** Longer lines are shortened. With the prefix of a message, they have 200 characters. */
@@ -18,23 +18,21 @@ public final class Shortening {
   /** A list of a few names stays whole, even if the rest of its line is long. */
   private static final int MIN_LIST_CHARS = 30;
 
-  private final boolean shortensLists;
-  private final boolean omitsRows;
+  private final boolean isEnabled;
   private volatile boolean hasShortenedLists;
   private volatile boolean hasOmittedRows;
 
-  private Shortening(boolean shortensLists, boolean omitsRows) {
-    this.shortensLists = shortensLists;
-    this.omitsRows = omitsRows;
+  private Shortening(boolean isEnabled) {
+    this.isEnabled = isEnabled;
   }
 
   /** Leaves everything complete. */
   public static Shortening none() {
-    return new Shortening(false, false);
+    return new Shortening(false);
   }
 
-  public static Shortening ofText(boolean isTerminal) {
-    return new Shortening(true, isTerminal);
+  public static Shortening forTerminal() {
+    return new Shortening(true);
   }
 
   /** A line that contains a list. */
@@ -51,7 +49,7 @@ public final class Shortening {
 
   String shorten(NameList names, int roomChars) {
     String whole = names.toString();
-    String text = shortensLists ? names.within(width(roomChars)) : whole;
+    String text = isEnabled ? names.within(width(roomChars)) : whole;
     if (!text.equals(whole)) {
       hasShortenedLists = true;
     }
@@ -83,13 +81,13 @@ public final class Shortening {
     return showsRow(rows.size()) ? rows : rows.subList(0, MAX_ROWS);
   }
 
-  boolean omitsRows() {
-    return omitsRows;
+  public boolean omitsRows() {
+    return isEnabled;
   }
 
   /** Whether to print the row with this number, counted from 1. */
   boolean showsRow(int number) {
-    if (omitsRows && number > MAX_ROWS) {
+    if (isEnabled && number > MAX_ROWS) {
       hasOmittedRows = true;
       return false;
     }
@@ -103,7 +101,8 @@ public final class Shortening {
       warnings.add("some rows were omitted; to see all, pipe the output to less, or add --json");
     }
     if (hasShortenedLists) {
-      warnings.add("long lists were shortened; to see them in full, add --json");
+      warnings.add(
+          "long lists were shortened; to see them in full, pipe the output to less, or add --json");
     }
     return warnings;
   }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ColumnsTest {
-  private final Shortening shortening = Shortening.ofText(false);
+  private final Shortening shortening = Shortening.forTerminal();
 
   private static List<String> names(String prefix, int count) {
     return IntStream.range(1000, 1000 + count).mapToObj(i -> prefix + i).toList();
