@@ -8,6 +8,7 @@ import io.intarsia.cli.scan.ScanSummary;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.advisory.Severity;
@@ -15,18 +16,35 @@ import io.intarsia.remote.download.Checksum;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Scans and boots a new version, and records the results. */
+/**
+ * Scans and boots a new version, and records the results.
+ *
+ * @param feedProblems collects those of all scans
+ */
 record Gate(
     LibraryServices library,
     PatchOperations operations,
     PatchOptions options,
-    Consumer<String> notes) {
+    Consumer<String> notes,
+    Set<String> feedProblems) {
+  /** Scans a version without recording the result. */
+  VersionScanner.Result scan(ImageReference version) throws IOException {
+    VersionScanner.Result result = operations.scan(version);
+    for (String problem : result.feedProblems()) {
+      if (feedProblems.add(problem)) {
+        notes.accept(problem);
+      }
+    }
+    return result;
+  }
+
   /** Returns why the version must be rejected, or null if it may replace the current one. */
   @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
-    String objection = scan(version.reference());
+    String objection = scanAndRecord(version.reference());
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
     Boot boot = version.status().boot();
@@ -46,8 +64,8 @@ record Gate(
     return objection;
   }
 
-  private @Nullable String scan(ImageReference version) throws IOException {
-    VersionScanner.Result result = operations.scan(version);
+  private @Nullable String scanAndRecord(ImageReference version) throws IOException {
+    VersionScanner.Result result = scan(version);
     ScanSummary summary = new ScanSummary(List.of());
     summary.add(result);
     summary.report(library, "", notes);
@@ -63,6 +81,11 @@ record Gate(
             .toList();
     if (!found.isEmpty()) {
       return "it has fixable findings: " + StatusReport.names(found.subList(0, 1), found.size());
+    }
+    if (!result.feedProblems().isEmpty()) {
+      // The version is not at fault, so it stays a candidate for the next run.
+      throw new LibraryException(
+          version + " was not released, because " + result.feedProblems().getFirst());
     }
     return result.isComplete() ? null : "its scan is incomplete: " + result.gaps().getFirst();
   }

@@ -16,6 +16,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,12 @@ public final class PatchRun {
     this.family = family;
     this.options = options;
     this.notes = notes;
-    this.gate = new Gate(library, operations, options, notes);
+    this.gate = new Gate(library, operations, options, notes, new HashSet<>());
+  }
+
+  /** Whether a scan has depended on a stale, missing or unreadable feed. */
+  public boolean hadFeedProblems() {
+    return !gate.feedProblems().isEmpty();
   }
 
   public List<PatchOutcome> run(List<String> images) throws IOException {
@@ -85,7 +91,7 @@ public final class PatchRun {
       if (BackupDescription.isBackup(current.message())) {
         return new PatchOutcome(from, null, Result.UNSUPPORTED, "it is a VM backup", null, null);
       }
-      VersionScanner.Result scan = gate.operations().scan(from);
+      VersionScanner.Result scan = gate.scan(from);
       scans.add(scan);
       before = scan.counts();
       verdict = decide(current);

@@ -28,6 +28,7 @@ public final class AdvisoryScan {
   private final Findings matcher;
   private final Advisories advisories;
   private final Shortening shortening;
+  private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
   private final Map<ImageReference, InstalledSoftware> software = new HashMap<>();
   private final Map<InstalledPackage, InstalledPackage> distinctPackages = new HashMap<>();
   private final Map<Ancestors.Base, BaseFindings> baseFindings = new HashMap<>();
@@ -61,6 +62,16 @@ public final class AdvisoryScan {
     return report(List.of(version), List.of(List.of()), unexamined, filter);
   }
 
+  /** The feeds that are stale or missing for a version that was scanned. */
+  List<String> feedProblems(VersionSummary version) {
+    InstalledSoftware installed = softwareOf(version);
+    List<String> problems = new ArrayList<>(matcher.staleFeeds(installed, today));
+    for (String feed : matcher.missingFeeds(installed)) {
+      problems.add("the " + feed + " feed is missing; add it to --advisories");
+    }
+    return problems;
+  }
+
   private AdvisoryReport report(
       List<VersionSummary> versions,
       List<List<Ancestors.Base>> bases,
@@ -76,7 +87,7 @@ public final class AdvisoryScan {
     }
     List<Gap> allGaps = new ArrayList<>(gaps.values());
     unread.forEach(file -> allGaps.add(new Gap(file.name(), file.reason())));
-    List<String> allWarnings = new ArrayList<>(matcher.warnings(LocalDate.now(ZoneOffset.UTC)));
+    List<String> allWarnings = new ArrayList<>(matcher.warnings());
     allWarnings.addAll(lines(warnings));
     allWarnings.addAll(filter.warnings());
     return new AdvisoryReport(
@@ -147,6 +158,7 @@ public final class AdvisoryScan {
           table.add(index, component, found, inherited, installed.isNonDefaultKernel(each));
         });
     result.gaps().forEach(reason -> gap(reason).images().add(reference));
+    matcher.staleFeeds(installed, today).forEach(reason -> gap(reason).images().add(reference));
     result.unchecked().forEach(each -> gap(each.reason()).add(each.software()));
     result.notes().forEach(note -> addNote(version, note));
     result.warnings().forEach(warning -> addWarning(version, warning));

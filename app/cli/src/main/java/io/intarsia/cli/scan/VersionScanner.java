@@ -14,6 +14,7 @@ import io.intarsia.packages.filter.FindingFilter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Scans one version at a time, all with the same advisories. Records nothing. Not thread-safe. */
@@ -34,12 +35,14 @@ public final class VersionScanner implements Closeable {
    *
    * @param findings those that passed the filter, the most urgent first
    * @param gaps why the scan is incomplete
-   * @param warnings for the user, such as about a stale feed
+   * @param feedProblems the stale, missing and unreadable advisories, which a download can fix
+   * @param warnings for the user, such as about a release past its end of life
    * @param outcome the summary that the store records
    */
   public record Result(
       List<Vulnerability> findings,
       List<String> gaps,
+      List<String> feedProblems,
       List<String> warnings,
       ScanOutcome outcome,
       VersionStatus.Scan counts) {
@@ -64,14 +67,18 @@ public final class VersionScanner implements Closeable {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
-    AdvisoryReport report =
-        new AdvisoryScan(library, advisories, Shortening.none())
-            .runWithoutBases(summary, unexamined, filter);
+    AdvisoryScan scan = new AdvisoryScan(library, advisories, Shortening.none());
+    AdvisoryReport report = scan.runWithoutBases(summary, unexamined, filter);
+    List<String> feedProblems = new ArrayList<>(scan.feedProblems(summary));
+    report.gaps.stream()
+        .filter(gap -> !gap.file().isEmpty())
+        .forEach(gap -> feedProblems.add(gap.file() + ": " + gap.reason()));
     return new Result(
         report.reported.stream().map(VersionScanner::vulnerability).toList(),
         report.gaps.stream()
             .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
             .toList(),
+        feedProblems,
         report.warnings(),
         report.outcome(0, report.isComplete()),
         report.counts(0, report.isComplete()));

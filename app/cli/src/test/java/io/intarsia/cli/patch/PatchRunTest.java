@@ -20,6 +20,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.packages.advisory.Severity;
 import io.intarsia.server.alert.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -170,6 +171,23 @@ class PatchRunTest {
     assertThat(patch())
         .as("an old failure must not hide that the list is incomplete")
         .endsWith("rejected");
+  }
+
+  @Test
+  void aStaleFeedIsReportedAndHoldsBackOnlyAGatedUpdateUntilItIsRenewed() throws IOException {
+    world.feedProblems = List.of("the feed is stale");
+    publish("db");
+    PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
+    assertThat(run.run(List.of("db"))).map(PatchOutcome::result).containsExactly(Result.RELEASED);
+    assertThat(run.hadFeedProblems()).isTrue();
+
+    var gated = new PatchOptions(false, false, false, true, true, null, Severity.HIGH);
+    publish("db");
+    assertThat(patch(gated, IMAGES)).endsWith("failed");
+    assertThat(status("db@2").problem()).endsWith("the feed is stale");
+    world.feedProblems = List.of();
+    assertThat(patch(gated, IMAGES)).endsWith("released");
+    assertThat(defaultOf("db")).hasToString("db@3");
   }
 
   @Test

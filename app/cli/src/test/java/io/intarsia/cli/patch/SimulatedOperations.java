@@ -54,6 +54,7 @@ final class SimulatedOperations implements PatchOperations {
   final Set<String> failing = new HashSet<>();
 
   final List<ImageReference> booted = new ArrayList<>();
+  List<String> feedProblems = List.of();
   int upstream = 1;
   boolean reportsServices = true;
 
@@ -190,7 +191,12 @@ final class SimulatedOperations implements PatchOperations {
         new VersionStatus.Scan(
             true, found.size(), new VersionStatus.Fixable(0, found.size(), 0, 0, 0), null);
     return new VersionScanner.Result(
-        List.of(), List.of(), List.of(), ScanOutcome.of(version, true, found), counts);
+        List.of(),
+        feedProblems,
+        feedProblems,
+        List.of(),
+        ScanOutcome.of(version, true, found),
+        counts);
   }
 
   @Override

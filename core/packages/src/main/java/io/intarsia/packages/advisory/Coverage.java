@@ -66,8 +66,28 @@ final class Coverage {
                 .anyMatch(name -> channel(ecosystem, name) != Channel.NONE));
   }
 
-  /** Warns of the stale or partial feeds of these families. */
-  List<String> warnings(Set<String> families, LocalDate today) {
+  boolean hasFeed(String family) {
+    return feeds.containsKey(family);
+  }
+
+  /** Describes the stale feeds of these families. */
+  List<String> staleFeeds(Set<String> families, LocalDate today) {
+    List<String> stale = new ArrayList<>();
+    for (Feed feed : feeds.values()) {
+      LocalDate newest = feed.newest();
+      if (families.contains(feed.name())
+          && newest != null
+          && newest.plusDays(STALE_DAYS).isBefore(today)) {
+        stale.add(
+            "the %s feed is stale: its newest record is from %s; download it again"
+                .formatted(feed.name(), newest));
+      }
+    }
+    return stale;
+  }
+
+  /** Warns of the partial feeds of these families. */
+  List<String> warnings(Set<String> families) {
     List<String> warnings = new ArrayList<>();
     for (Feed feed : feeds.values()) {
       if (families.contains(feed.name()) && isPartial(feed)) {
@@ -78,17 +98,6 @@ final class Coverage {
                 + feed.records()
                 + (feed.records() == 1 ? " record" : " records")
                 + ", so vulnerabilities may be missing; download the whole feed");
-      }
-      LocalDate newest = feed.newest();
-      if (families.contains(feed.name())
-          && newest != null
-          && newest.plusDays(STALE_DAYS).isBefore(today)) {
-        warnings.add(
-            "the "
-                + feed.name()
-                + " feed is stale: its newest record is from "
-                + newest
-                + "; download it again");
       }
     }
     return warnings;

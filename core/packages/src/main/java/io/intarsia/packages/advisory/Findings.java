@@ -158,11 +158,31 @@ public final class Findings {
     return coverage.feeds();
   }
 
-  /** Warnings about stale or partial feeds that the registered packages depend on. */
-  public List<String> warnings(LocalDate today) {
+  /** Describes the feeds that a version depends on, and that are too old to rely on. */
+  public List<String> staleFeeds(InstalledSoftware software, LocalDate today) {
+    DistributionPackages distributed = distributed(software);
+    Set<String> families = new HashSet<>();
+    for (InstalledPackage each : software.packages()) {
+      subjects(software, distributed, maven.resolve(each))
+          .forEach(subject -> families.add(subject.ecosystem().family()));
+    }
+    families.addAll(languageFeeds(software));
+    return coverage.staleFeeds(families, today);
+  }
+
+  /** The feeds that OSV publishes for a version's packages, but that were not read. */
+  public Set<String> missingFeeds(InstalledSoftware software) {
+    Set<String> missing = new TreeSet<>(distributionFeeds(software));
+    missing.addAll(languageFeeds(software));
+    missing.removeIf(coverage::hasFeed);
+    return missing;
+  }
+
+  /** Warnings about partial feeds that the registered packages depend on. */
+  public List<String> warnings() {
     Set<String> families = new HashSet<>();
     subjects.values().forEach(all -> all.forEach(each -> families.add(each.ecosystem().family())));
-    return coverage.warnings(families, today);
+    return coverage.warnings(families);
   }
 
   /**

@@ -63,6 +63,15 @@ class FeedCoverageTest {
     assertThat(feed.read().feeds()).map(Feed::name).containsExactly("Chainguard", "Wolfi");
   }
 
+  @ParameterizedTest
+  @CsvSource({"ubuntu, 24.04, Ubuntu", "debian, 99, ''", "fedora, 41, ''", "photon, 5.0, ''"})
+  void aFeedIsMissingOnlyIfItCouldBeDownloaded(String id, String number, String missing)
+      throws IOException {
+    publish(1, "Debian:12", "2025-01-01");
+    var software = release(id, number);
+    assertThat(String.join(" ", feed.read(software).missingFeeds(software))).isEqualTo(missing);
+  }
+
   @Test
   void neitherStrayEntriesNorFutureDatesRefreshAFeed() throws IOException {
     publish(2, "Debian:12", "2025-01-01");
@@ -77,8 +86,8 @@ class FeedCoverageTest {
         entry("Debian:12", "a", "2"));
     Findings findings = feed.read(release("debian", "12"));
     assertThat(findings.feeds()).contains(new Feed("Debian", 3, LocalDate.of(2025, 2, 1)));
-    assertThat(findings.warnings(LocalDate.of(2025, 3, 3))).isEmpty();
-    assertThat(findings.warnings(LocalDate.of(2025, 3, 4)))
+    assertThat(findings.staleFeeds(release("debian", "12"), LocalDate.of(2025, 3, 3))).isEmpty();
+    assertThat(findings.staleFeeds(release("debian", "12"), LocalDate.of(2025, 3, 4)))
         .singleElement()
         .asString()
         .contains("Debian", "2025-02-01");
@@ -134,7 +143,7 @@ class FeedCoverageTest {
     if (isZipped) {
       feed.zip("own.zip");
     }
-    assertThat(feed.read(release("debian", "12")).warnings(LocalDate.of(2025, 2, 1)))
+    assertThat(feed.read(release("debian", "12")).warnings())
         .hasSize(warnings)
         .allMatch(each -> each.contains("Debian feed has only 1 record"));
   }

@@ -79,7 +79,7 @@ public final class PatchCommand extends DiskServingCommand {
         "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
             + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
         "The command can run every night. With nothing new, it creates no version. With a server, it requires a --release token.",
-        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1.");
+        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1. A stale or missing feed turns 0 and 4 into 5.");
     runsPrograms();
     examples(
         "intarsia patch --derived-from debian",
@@ -123,14 +123,16 @@ public final class PatchCommand extends DiskServingCommand {
             rejectFindings.orNull());
     List<Path> given = advisories.isAbsent() ? List.of() : List.of(advisories.get());
     List<PatchOutcome> outcomes;
+    int status;
     try (LiveImages live = new LiveImages(library);
         VersionScanner scanner = new VersionScanner(program, given, FindingFilter.none())) {
       var operations =
           new HostPatchOperations(
               program, systems(library, live), scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
-      outcomes = new PatchRun(library, family, operations, options, program::note).run(images);
+      PatchRun run = new PatchRun(library, family, operations, options, program::note);
+      outcomes = run.run(images);
+      status = status(outcomes, run.hadFeedProblems());
     }
-    int status = status(outcomes);
     printReport(
         status == ExitStatus.DONE,
         json -> json.array(outcomes, PatchReport::json),
@@ -138,15 +140,16 @@ public final class PatchCommand extends DiskServingCommand {
     return status;
   }
 
-  private static int status(List<PatchOutcome> outcomes) {
+  private static int status(List<PatchOutcome> outcomes, boolean hadFeedProblems) {
     var open =
         outcomes.stream().map(PatchOutcome::result).filter(each -> !each.isCurrent()).toList();
-    if (open.isEmpty()) {
-      return ExitStatus.DONE;
+    if (!open.stream().allMatch(PatchOutcome.Result::isDeferred)) {
+      return ExitStatus.FAILED;
     }
-    return open.stream().allMatch(PatchOutcome.Result::isDeferred)
-        ? ExitStatus.UPDATES_PENDING
-        : ExitStatus.FAILED;
+    if (hadFeedProblems) {
+      return ExitStatus.SCAN_INCOMPLETE;
+    }
+    return open.isEmpty() ? ExitStatus.DONE : ExitStatus.UPDATES_PENDING;
   }
 
   private List<String> images(LibraryServices library, Family family) throws IOException {

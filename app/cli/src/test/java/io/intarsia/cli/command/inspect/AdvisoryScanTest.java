@@ -168,6 +168,20 @@ class AdvisoryScanTest {
   }
 
   @Test
+  void aStaleFeedMakesOnlyTheScansThatNeedItIncomplete() throws IOException {
+    checkIn("web web", "old debian");
+    DiskScript.run(
+        home,
+        "cp -r %s osv; sed -i 's/\"modified\":\"..../\"modified\":\"2020/' osv/GHSA*"
+            .formatted(files.resolve("osv")));
+    String stale = "--advisories=" + home.resolve("osv");
+    Run.good(home, "scan", "debian", stale);
+    Run run = Run.at(home, "scan", "web", stale);
+    assertThat(run.status()).isEqualTo(5);
+    assertThat(run.text()).contains("not checked: web@1: the npm feed is stale");
+  }
+
+  @Test
   void aGateFailsIfThereIsNothingToScan() {
     Run.good(home, "init");
     Run.good(home, "scan", "--all", advisories());
