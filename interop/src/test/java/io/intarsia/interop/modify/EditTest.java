@@ -88,7 +88,7 @@ class EditTest {
     assertThat(cli.good("cat", type + ":/etc/new")).isEqualTo("a\n".getBytes(UTF_8));
     assertThat(cli.good("cat", type + ":p1:/new")).isEqualTo("b\n".getBytes(UTF_8));
     assertThat(cli.json("versions", type).get(1).get("message").asString())
-        .isEqualTo("sh -c rm etc/numbers; echo a > etc/new; echo b > boot/new");
+        .matches("sh \\(command \\p{XDigit}{8}\\)");
     Path edited = directory.resolve(type + ".edited");
     cli.good("checkout", type, edited);
     Tool.run("cmp", "-n", MIB, disk, edited);

@@ -111,7 +111,7 @@ class GrowTest {
     cli.good("checkin", disk, "bare");
     cli.good("edit", "bare", "--grow", "40M", "--", "fallocate", "-l", "20M", "big");
     assertThat(cli.json("versions", "bare").get(1).get("message").asString())
-        .matches("grow to 40.* MiB; fallocate -l 20M big");
+        .matches("grow to 40.* MiB; fallocate \\(command \\p{XDigit}{8}\\)");
     assertThat(cli.json("edit", "bare", "--grow", "40M").isNull()).isTrue();
     cli.refused("cannot shrink", "edit", "bare", "--grow", "39M");
   }

@@ -29,13 +29,18 @@ public abstract class DiskServingCommand extends LibraryCommand {
     addresses = options(BackendArguments.addresses());
   }
 
+  /** The values of {@code --env}. */
+  protected final List<String> variables() {
+    return variables == null ? List.of() : variables.get();
+  }
+
   protected final Systems systems(LibraryServices library, LiveImages images) {
     return BackendArguments.systems(
         program,
         library,
         images,
         backend.orNull(),
-        variables == null ? List.of() : variables.get(),
+        variables(),
         addresses == null ? List.of() : addresses.get());
   }
 

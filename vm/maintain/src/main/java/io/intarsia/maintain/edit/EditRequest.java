@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param size the disk's new size, applied before the command runs; null to keep it
  * @param command empty for none
+ * @param commandLabel stands for the command in the message; see {@link CommandLabel}
  * @param logins added after the command, which may create their users
  * @param part the place to mount alone, as {@code show} lists it; null for the whole system
  * @param target the image to add the version to; null for the image that is edited
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record EditRequest(
     @Nullable NewSize size,
     List<String> command,
+    String commandLabel,
     List<Login> logins,
     Access access,
     @Nullable String part,
@@ -61,6 +63,7 @@ public record EditRequest(
     return new EditRequest(
         null,
         List.of(),
+        "",
         logins,
         access,
         part,
@@ -79,7 +82,7 @@ public record EditRequest(
       steps.add(size.description());
     }
     if (!command.isEmpty()) {
-      steps.add(String.join(" ", command));
+      steps.add(commandLabel);
     }
     logins.stream().map(Login::description).distinct().forEach(steps::add);
     return String.join("; ", steps);

@@ -16,6 +16,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.edit.CommandLabel;
 import io.intarsia.maintain.edit.DiskCommand;
 import io.intarsia.maintain.edit.EditImage;
 import io.intarsia.maintain.edit.EditMany;
@@ -83,7 +84,10 @@ public final class EditCommand extends DiskServingCommand {
               + " its base image and stays unchanged. The new version does not include NAME's earlier changes; to keep"
               + " them, edit NAME itself.");
   private final Argument<String> message =
-      option("--message", "TEXT", "A message to store with the version. Default: the command.");
+      option(
+          "--message",
+          "TEXT",
+          "A message to store with the version. Default: the name of the program, and a hash of the command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all = flag("--all", "Edit all images.");
@@ -102,9 +106,6 @@ public final class EditCommand extends DiskServingCommand {
         "Change an image without booting it, and store the result.",
         "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
             + " left unchanged.",
-        "COMMAND is recorded permanently as the version's message. Anyone who can see the image can read the message."
-            + " It stays in the log even after the version is removed. Keep secrets out of COMMAND, or specify"
-            + " --message.",
         "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
             + " With a server as the store, COMMAND runs on this host, and only the changes are sent.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
@@ -243,6 +244,7 @@ public final class EditCommand extends DiskServingCommand {
         new EditRequest(
             size.orNull(),
             command(),
+            message.isAbsent() ? CommandLabel.of(command(), variables()) : "",
             logins(),
             access(),
             part.orNull(),
