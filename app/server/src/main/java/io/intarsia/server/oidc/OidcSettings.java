@@ -10,9 +10,11 @@ import java.net.URI;
  * @param url the issuer URL, with or without a trailing slash
  * @param client the client ID
  * @param secret the client secret
+ * @param admission who may log in
  * @param outward makes connections to the provider
  */
-public record OidcSettings(String url, String client, String secret, OutboundConnections outward) {
+public record OidcSettings(
+    String url, String client, String secret, Admission admission, OutboundConnections outward) {
 
   /**
    * Rejects a URL whose traffic could be read or modified in transit.

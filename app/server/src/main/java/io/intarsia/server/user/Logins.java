@@ -41,7 +41,9 @@ public final class Logins implements Users {
     this.issuer =
         issuer == null
             ? null
-            : new OidcLogin(new IdentityProvider(issuer), new OidcAccounts(library, database));
+            : new OidcLogin(
+                new IdentityProvider(issuer),
+                new OidcAccounts(library, database, issuer.admission()));
     this.all = Users.firstOf(List.of(new CredentialUsers(database, passwords), sessions));
   }
 

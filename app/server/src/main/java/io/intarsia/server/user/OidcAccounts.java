@@ -8,6 +8,7 @@ import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.remote.user.AccountDatabase;
 import io.intarsia.remote.user.StoredAccounts;
 import io.intarsia.remote.user.SystemUsers;
+import io.intarsia.server.oidc.Admission;
 import io.intarsia.server.oidc.OidcUser;
 import java.io.IOException;
 import java.util.List;
@@ -22,15 +23,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param library with administrator permissions
  */
-record OidcAccounts(Library library, AccountDatabase database) {
+record OidcAccounts(Library library, AccountDatabase database, Admission admission) {
   /**
    * Finds or creates a user's account, updates its groups from the provider, and returns its name.
    *
    * @param host the provider's host, which qualifies names that are taken
-   * @throws UnknownUserException if the account is disabled
+   * @throws UnknownUserException if the user is not admitted, or the account is disabled
    */
   String account(OidcUser user, String host) throws IOException {
     StoredAccounts.Entry known = find(database.accounts.get(), user);
+    if (!admission.admits(user, known != null)) {
+      throw new UnknownUserException(
+          "you are not in a group that may use this server: ask its administrator");
+    }
     if (known == null) {
       String name = freeName(user.name(), host);
       database.accounts.change(before -> {
@@ -75,7 +80,7 @@ record OidcAccounts(Library library, AccountDatabase database) {
     return reported == null
         ? before
         : reported.stream()
-            .map(group -> group.startsWith("/") ? group.substring(1) : group)
+            .map(Admission::withoutRoot)
             .filter(Account::isGroup)
             .limit(Account.MAX_GROUPS)
             .collect(Collectors.toSet());

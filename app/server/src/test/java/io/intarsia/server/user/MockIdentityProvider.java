@@ -18,6 +18,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.user.Secrets;
+import io.intarsia.server.oidc.Admission;
 import io.intarsia.server.oidc.OidcSettings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,8 +76,9 @@ final class MockIdentityProvider implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  OidcSettings settings() {
-    return new OidcSettings(url(), "intarsia", SECRET, new OutboundConnections(Map.of()));
+  OidcSettings settings(Admission admission) {
+    return new OidcSettings(
+        url(), "intarsia", SECRET, admission, new OutboundConnections(Map.of()));
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -9,6 +9,7 @@ import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
+import io.intarsia.server.oidc.Admission;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +33,16 @@ class OidcLoginTest {
   void start(@TempDir Path directory) throws Exception {
     issuer = new MockIdentityProvider();
     library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
+    serve(new Admission(Set.of(), true));
+  }
+
+  private void restart(Admission admission) throws Exception {
+    browser.close();
+    server.close();
+    serve(admission);
+  }
+
+  private void serve(Admission admission) throws Exception {
     server =
         LibraryServer.start(
             library,
@@ -39,7 +50,7 @@ class OidcLoginTest {
                 null,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 null,
-                issuer.settings(),
+                issuer.settings(admission),
                 List.of()),
             request -> null,
             message -> {},
@@ -81,6 +92,23 @@ class OidcLoginTest {
     assertThat(anna.groups()).containsExactly("db");
     assertThat(anna.administrator()).isFalse();
     assertThat(issuer.jwksRequests).hasValue(1);
+  }
+
+  @Test
+  void admitsOnlyTheChosenGroupsOrElseExistingAccounts() throws Exception {
+    Admission none = new Admission(Set.of(), false);
+    restart(none);
+    assertThat(browser.follow("/login/issuer").statusCode()).isEqualTo(401);
+    restart(new Admission(Set.of("db"), false));
+    assertThat(browser.follow("/login/issuer").statusCode()).isEqualTo(401);
+    assertThat(accounts()).isEmpty();
+
+    issuer.groups = List.of("web", "/db");
+    assertThat(browser.follow("/login/issuer").statusCode()).isEqualTo(200);
+    issuer.groups = List.of("web", "/other/db");
+    assertThat(browser.follow("/login/issuer").statusCode()).isEqualTo(401);
+    restart(none);
+    assertThat(browser.follow("/login/issuer").statusCode()).isEqualTo(200);
   }
 
   /** As GitLab and Auth0 do. */

@@ -21,6 +21,7 @@ import io.intarsia.server.ServerSettings;
 import io.intarsia.server.glance.KeystoneUsers;
 import io.intarsia.server.job.BackgroundIndexer;
 import io.intarsia.server.job.Schedule;
+import io.intarsia.server.oidc.Admission;
 import io.intarsia.server.oidc.OidcSettings;
 import io.intarsia.server.user.LocalUsers;
 import io.intarsia.server.user.Users;
@@ -84,6 +85,15 @@ public final class ServeCommand extends LibraryCommand {
       option("--oidc-client", "ID", "The client ID of this server at the identity provider.");
   private final Argument<Path> secretFile =
       fileOption("--oidc-secret-file", "Read the OpenID Connect client secret from FILE.");
+  private final Argument<List<String>> groups =
+      options(
+          "--oidc-group",
+          "GROUP",
+          "Admit only the members of this group at the identity provider. Repeatable. Without this option or"
+              + " --oidc-anyone, the provider's users get no new accounts.");
+  private final Argument<Boolean> anyone =
+      flag(
+          "--oidc-anyone", "Give an account to everyone whom the identity provider authenticates.");
 
   private final Argument<List<Schedule>> schedules =
       options(
@@ -132,6 +142,16 @@ public final class ServeCommand extends LibraryCommand {
     refuseIf(
         issuer.isAbsent() != client.isAbsent() || client.isAbsent() != secretFile.isAbsent(),
         "--oidc-issuer, --oidc-client and --oidc-secret-file must be used together");
+    refuseIf(
+        issuer.isAbsent() && hasAdmissionRule(),
+        "--oidc-group and --oidc-anyone require --oidc-issuer");
+    refuseIf(
+        anyone.get() && !groups.get().isEmpty(),
+        "--oidc-anyone cannot be combined with --oidc-group");
+    if (!issuer.isAbsent() && !hasAdmissionRule()) {
+      program.note(
+          "only existing accounts can log in through the identity provider; to admit others, add --oidc-group or --oidc-anyone");
+    }
     ListenAddress address = network();
     refuseIf(address == null && !certificate.isAbsent(), "TLS requires --listen HOST:PORT");
     refuseIf(
@@ -139,6 +159,10 @@ public final class ServeCommand extends LibraryCommand {
         address
             + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to send"
             + " passwords unencrypted");
+  }
+
+  private boolean hasAdmissionRule() {
+    return anyone.get() || !groups.get().isEmpty();
   }
 
   private @Nullable ListenAddress network() {
@@ -161,7 +185,11 @@ public final class ServeCommand extends LibraryCommand {
             issuer.isAbsent()
                 ? null
                 : new OidcSettings(
-                    issuer.get(), client.get(), PasswordInput.choose(secretFile.get()), outward),
+                    issuer.get(),
+                    client.get(),
+                    PasswordInput.choose(secretFile.get()),
+                    new Admission(Set.copyOf(groups.get()), anyone.get()),
+                    outward),
             schedules.get());
     Users users = new LocalUsers(allowed(library));
     if (!keystone.isAbsent()) {
