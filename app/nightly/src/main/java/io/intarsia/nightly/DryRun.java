@@ -15,6 +15,7 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.RetentionPlan;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -146,12 +147,12 @@ public final class DryRun {
       String why = "it is off, and its newest backup came from " + other;
       return new Plan(vm, plan.retention(), why, List.of());
     }
-    List<Integer> numbers =
-        predict(library, vm, settings.otherJobs().kept(vm)).stream()
-            .map(VersionSummary::version)
-            .toList();
-    warnOfNeededBases(library, image, numbers);
-    List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();
+    List<String> removed = new ArrayList<>();
+    for (VersionSummary each : predict(library, vm, settings.otherJobs().kept(vm))) {
+      if (!isSpared(library, each.reference())) {
+        removed.add(image + "@" + each.version());
+      }
+    }
     return new Plan(vm, plan.retention(), null, removed);
   }
 
@@ -186,14 +187,20 @@ public final class DryRun {
     }
   }
 
-  private void warnOfNeededBases(LibraryServices library, String image, List<Integer> numbers)
-      throws IOException {
+  private boolean isSpared(LibraryServices library, ImageReference version) throws IOException {
     try {
-      for (int number : numbers) {
-        warnings.addAll(library.remove(new ImageReference(image, number), true).warnings());
+      RemoveResult removal = library.remove(version, true);
+      removal.neededBases().forEach(base -> warnings.add(base.spared()));
+      if (removal.neededBases().isEmpty()) {
+        warnings.addAll(removal.warnings());
       }
+      return !removal.neededBases().isEmpty();
     } catch (LibraryException e) {
-      warnings.add("old backups would not be removed: " + e.getMessage());
+      String warning = "old backups would not be removed: " + e.getMessage();
+      if (!warnings.contains(warning)) {
+        warnings.add(warning);
+      }
+      return false;
     }
   }
 

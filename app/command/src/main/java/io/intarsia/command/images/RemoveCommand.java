@@ -13,6 +13,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.cloud.CloudWarnings;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.NeededBase;
@@ -75,8 +76,8 @@ public final class RemoveCommand extends LibraryCommand {
         "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically. Until"
             + " gc frees the data, 'undelete' can recover a version. To make gc wait for some days, set"
             + " undelete.days. Version numbers are never reused.",
-        "A warning names any derived image that needs a removed version for 'rebase'; gc then does not run"
-            + " automatically. Use --dry-run to see the warning beforehand.");
+        "The --keep options spare a version that a derived image needs for 'rebase'. If you remove it"
+            + " explicitly, a warning names that image, and gc does not run automatically.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",
@@ -99,7 +100,7 @@ public final class RemoveCommand extends LibraryCommand {
     return library.removeAllBut(image.get().name(), retention.get(), dryRun.get());
   }
 
-  /** The versions that have expired by their arrival, except those that OpenStack uses. */
+  /** The versions that have expired by their arrival, except those that are still in use. */
   public static RemoveResult planByArrival(
       LibraryServices library, String name, ArrivalRetention policy) throws IOException {
     RemoveResult plan =
@@ -116,19 +117,32 @@ public final class RemoveCommand extends LibraryCommand {
         warnings.add(CloudWarnings.spared(name, each.version(), each.id()));
       }
     }
+    for (int number : List.copyOf(expired)) {
+      for (NeededBase base : neededBases(library, new ImageReference(name, number))) {
+        expired.remove(number);
+        warnings.add(base.spared());
+      }
+    }
     return new RemoveResult(name, List.copyOf(expired), true, warnings, List.of());
+  }
+
+  private static List<NeededBase> neededBases(LibraryServices library, ImageReference version)
+      throws IOException {
+    try {
+      return library.remove(version, true).neededBases();
+    } catch (NotAllowedException e) {
+      return List.of(); // a plan needs only the permission to read
+    }
   }
 
   private static RemoveResult byArrival(
       LibraryServices library, String name, ArrivalRetention policy, boolean dryRun)
       throws IOException {
     RemoveResult plan = planByArrival(library, name, policy);
-    List<NeededBase> needed = new ArrayList<>();
     for (int version : plan.versions()) {
-      needed.addAll(library.remove(new ImageReference(name, version), dryRun).neededBases());
+      library.remove(new ImageReference(name, version), dryRun);
     }
-    return new RemoveResult(name, plan.versions(), dryRun, plan.warnings(), List.of())
-        .withNeededBases(needed);
+    return new RemoveResult(name, plan.versions(), dryRun, plan.warnings(), List.of());
   }
 
   private RemoveResult purge(LibraryServices library) throws IOException {

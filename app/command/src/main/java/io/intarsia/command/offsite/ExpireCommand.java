@@ -12,10 +12,8 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
-import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.NeededBase;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
@@ -103,25 +101,10 @@ public final class ExpireCommand extends LibraryCommand {
   private RemoveResult expire(LibraryServices library, String name, ArrivalRetention policy)
       throws IOException {
     RemoveResult plan = RemoveCommand.planByArrival(library, name, policy);
-    List<NeededBase> needed = new ArrayList<>();
-    for (int number : plan.versions()) {
-      ImageReference version = new ImageReference(name, number);
-      needed.addAll(neededBases(library, version));
-      if (!dryRun.get()) {
-        library.recovery().removeWithGrace(version);
-      }
+    for (int number : dryRun.get() ? List.<Integer>of() : plan.versions()) {
+      library.recovery().removeWithGrace(new ImageReference(name, number));
     }
-    return new RemoveResult(name, plan.versions(), dryRun.get(), plan.warnings(), List.of())
-        .withNeededBases(needed);
-  }
-
-  private static List<NeededBase> neededBases(LibraryServices library, ImageReference version)
-      throws IOException {
-    try {
-      return library.remove(version, true).neededBases();
-    } catch (NotAllowedException e) {
-      return List.of(); // a dry run needs only the permission to read
-    }
+    return new RemoveResult(name, plan.versions(), dryRun.get(), plan.warnings(), List.of());
   }
 
   private void print(List<RemoveResult> results, @Nullable GcResult gc) throws IOException {

@@ -200,15 +200,19 @@ public final class HistoryChanges {
     List<String> warnings = new ArrayList<>(plan.warnings(name));
     CloudCatalog cloud = workspace.cloud(catalog);
     Set<Integer> downloads = downloadsInUse(catalog, image);
+    NeededBases bases = new NeededBases(permissions, catalog);
     for (int number : plan.expired()) {
       String id = cloud.usedAs(image, number);
       if (id != null) {
         warnings.add(CloudWarnings.spared(name, number, id));
       } else if (!downloads.contains(number)) {
-        expired.add(number);
+        List<NeededBase> needed = bases.among(image, List.of(number));
+        needed.forEach(base -> warnings.add(base.spared()));
+        if (needed.isEmpty()) {
+          expired.add(number);
+        }
       }
     }
-    List<NeededBase> needed = new NeededBases(permissions, catalog).among(image, expired);
     List<String> notes = policy.grace() ? List.of(GracePeriod.NOTE) : List.of();
     for (int number : dryRun ? List.<Integer>of() : expired) {
       commitRecord(
@@ -225,7 +229,7 @@ public final class HistoryChanges {
             return VersionRecord.of(removal, notes);
           });
     }
-    return new RemoveResult(name, expired, dryRun, warnings, List.of()).withNeededBases(needed);
+    return new RemoveResult(name, expired, dryRun, warnings, List.of());
   }
 
   /**
@@ -267,7 +271,7 @@ public final class HistoryChanges {
         .withNeededBases(needed);
   }
 
-  /** A removal by retention. The cloud may have begun to use the version since that was planned. */
+  /** A removal by retention. The version may have come into use since that was planned. */
   private CatalogChange expiry(Catalog catalog, VersionId id) throws IOException {
     CatalogChange removal = removal(catalog, id);
     requireOtherRelease(catalog, id);
@@ -275,6 +279,11 @@ public final class HistoryChanges {
     String used = workspace.cloud(catalog).usedAs(image, id.number());
     if (used != null) {
       throw new LibraryException(CloudWarnings.spared(image.name(), id.number(), used));
+    }
+    List<NeededBase> needed =
+        new NeededBases(permissions, catalog).among(image, List.of((int) id.number()));
+    if (!needed.isEmpty()) {
+      throw new LibraryException(needed.getFirst().spared());
     }
     return removal;
   }

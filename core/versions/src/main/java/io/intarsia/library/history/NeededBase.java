@@ -21,6 +21,11 @@ public record NeededBase(String version, List<String> images, boolean hasHiddenI
     return version + " is needed to rebase " + dependents() + "; " + advice.formatted(version);
   }
 
+  /** The warning that retention keeps the version. */
+  public String spared() {
+    return "%s is kept because it is needed to rebase %s".formatted(version, dependents());
+  }
+
   private String dependents() {
     NameList all = NameList.of(images, ", ");
     List<String> names =

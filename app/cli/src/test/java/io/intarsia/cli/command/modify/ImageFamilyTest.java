@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ImageFamilyTest {
   private static final String NEEDED = "base@1 is needed to rebase web;";
+  private static final String SPARED = "base@1 is kept because it is needed to rebase web";
 
   @TempDir Path home;
   private final Random random = new Random(1);
@@ -70,13 +71,22 @@ class ImageFamilyTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "remove base@1",
-        "remove base@1 --purge",
-        "remove base --all",
         "remove base --keep-last 1",
         "remove base --keep-last 1 --by-arrival",
         "expire --keep-last 1"
       })
+  void retentionSparesABaseWhileItIsNeeded(String words) throws IOException {
+    assertThat(warnings(words + " --dry-run")).contains(SPARED);
+    assertThat(warnings(words)).containsOnlyOnce(SPARED);
+    assertThat(Run.json(home, "versions", "base")).hasSize(2);
+
+    checkIn("web --derived-from base@2");
+    assertThat(warnings(words)).isEmpty();
+    assertThat(Run.json(home, "versions", "base")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"remove base@1", "remove base@1 --purge", "remove base --all"})
   void removalWarnsOfANeededBaseAndCanBeUndone(String words) {
     Run.good(home, "config", "gc.auto", "1");
     assertThat(warnings(words + " --dry-run")).contains(NEEDED, "rebase first");
@@ -112,7 +122,7 @@ class ImageFamilyTest {
           received.add(warnings("--store unix:" + socket + " remove base --keep-last 1"));
         };
     Run.serving(home, client, "serve", "--socket", socket);
-    assertThat(received).hasSize(2).allMatch(text -> text.contains(NEEDED));
+    assertThat(received).hasSize(2).allMatch(text -> text.contains(SPARED));
   }
 
   @Test

@@ -304,17 +304,18 @@ class NightlyJobTest {
   }
 
   @Test
-  void warnsIfRetentionRemovesABackupThatADerivedImageNeeds() throws IOException {
+  void retentionSparesABackupThatADerivedImageNeeds() throws IOException {
     runJob("");
     Path disk = Files.write(home.resolve("disk"), new byte[4096]);
     Run.good(home, "checkin", disk.toString(), "copy", "--derived-from", "web@1");
     NightlySettings settings = settings("keep-last = 1");
-    String warning = "web@1 is needed to rebase copy";
+    String warning = "web@1 is kept because it is needed to rebase copy";
     assertThat(new DryRun(settings, host.with(settings)).warnings())
         .anyMatch(line -> line.contains(warning));
 
     runJob("keep-last = 1");
     assertThat(Run.json(home, "backups").toString()).contains(warning);
+    assertThat(versions("web")).containsExactly(1, 2);
   }
 
   @Test
