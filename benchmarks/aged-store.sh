@@ -56,7 +56,7 @@ for ((night = 2; night <= nights; night++)); do
   if ((night % 7 == 0)); then
     "$intarsia" -q gc >/dev/null
   elif ((night > 7)); then
-    "$intarsia" -q remove "server@$((night - 7))" >/dev/null
+    "$intarsia" -q remove --purge "server@$((night - 7))" >/dev/null
   fi
 done
 

@@ -68,7 +68,7 @@ rm -rf "$dir/last" "$dir/optimized"
 cp -r "$store" "$dir/optimized"
 "$intarsia" --store "$dir/optimized" optimize
 cp -r "$store" "$dir/last"
-"$intarsia" --store "$dir/last" remove chain --keep-last 1 >/dev/null
+"$intarsia" --store "$dir/last" remove chain --keep-last 1 --purge >/dev/null
 "$intarsia" --store "$dir/last" gc >/dev/null
 
 python3 - "$intarsia" "$store" "$dir/optimized" "$dir/last" $versions <<'PYTHON'

@@ -67,7 +67,7 @@ history() {
   measured stats image3
   measured refresh --all
   measured gc --dry-run
-  measured remove image1 --keep-last 300
+  measured remove image1 --keep-last 300 --purge
   measured gc
   measured gc
   measured list

@@ -41,7 +41,7 @@ for night in $(seq 2 "$nights"); do
   write_day "$night"
   quietly checkin --backing vm "$work/day.qcow2" vm
   if [ "$night" -gt "$keep" ]; then
-    quietly remove "vm@$((night - keep))"
+    quietly remove --purge "vm@$((night - keep))"
     quietly gc
   fi
   update_mirror >"$work/after"

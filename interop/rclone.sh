@@ -57,7 +57,7 @@ exits 1 "already contains a store" mirror --restore "$mirror"
 cp -a store old
 
 echo "== the mirror is restorable before each change that an update makes"
-i remove disk@1
+i remove disk@1 --purge
 i gc
 i key rotate --reencrypt
 i checkin 3.raw disk
@@ -93,7 +93,7 @@ echo "== gc, a check-in and re-encryption during the upload"
 i checkin 4.raw disk
 export intarsia=$program
 BEFORE='case $2 in "$work"/store/packs/*) ! mkdir "$work/once" 2>/dev/null || {
-  "$intarsia" -q remove disk@3; "$intarsia" -q checkin 1.raw disk; "$intarsia" -q gc; "$intarsia" -q key rotate --reencrypt
+  "$intarsia" -q remove disk@3 --purge; "$intarsia" -q checkin 1.raw disk; "$intarsia" -q gc; "$intarsia" -q key rotate --reencrypt
   } >/dev/null ;; esac' i mirror "$mirror"
 [ -d once ] || fail "nothing ran during the upload"
 restore

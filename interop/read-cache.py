@@ -126,7 +126,7 @@ def main():
         "kill": lambda: servers[choice.choice(list(servers))].kill(),
         "damage": lambda: damage(choice),
         "delete": lambda: shutil.rmtree(f"{store}/read-cache", ignore_errors=True),
-        "gc": lambda: (intarsia("remove", "mixed@1", check=False) if "gc" not in done else 0, intarsia("gc")),
+        "gc": lambda: (intarsia("remove", "mixed@1", "--purge", check=False) if "gc" not in done else 0, intarsia("gc")),
         "fill": fill,
     }
     done, end = [], time.monotonic() + SECONDS

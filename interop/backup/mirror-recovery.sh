@@ -86,6 +86,7 @@ host_without_space() {
   follow 3.
   follow 4.
   follow 5.
+  intarsia config undelete.days 0 >/dev/null
   for day in {1..14}; do
     write="write -q -P $day $((day * 64))k 4k"
     virsh -q qemu-monitor-command web --hmp "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"$write\""

@@ -76,7 +76,7 @@ client() {
     if [ $((round % 3)) = 0 ]; then
       read -r version sum < <(there | grep "^small$host@" | head -n 1)
       echo "$version $sum" >>"$work/removed"
-      run "$host" remove remove "$version" >/dev/null
+      run "$host" remove remove --purge "$version" >/dev/null
       run "$host" gc gc >/dev/null
     fi
   done

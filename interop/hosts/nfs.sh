@@ -36,7 +36,7 @@ for disk in "$url" one.raw; do
 done
 expect 1 'is open in' intarsia discard vm
 
-intarsia -q remove two --all
+intarsia -q remove two --all --purge
 before=$(du -s export/store/packs | cut -f1)
 intarsia gc
 [ "$(du -s export/store/packs | cut -f1)" -lt "$before" ] || fail "gc has freed nothing"

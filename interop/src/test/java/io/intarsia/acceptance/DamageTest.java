@@ -104,6 +104,7 @@ class DamageTest {
     Images.random(fixture.resolve("noise.img"), SEED, 700_000);
     Path gone = Images.random(fixture.resolve("gone.img"), SEED + 1, 300_000);
     Stored.checkIn(intact, keys, gone, "gone");
+    cli.good(withKey("config", "undelete.days", "0"));
     cli.good(withKey("config", "compression.level", "3"));
     if (isEncrypted) {
       cli.good(withKey("key", "rotate"));

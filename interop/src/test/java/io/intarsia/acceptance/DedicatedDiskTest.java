@@ -66,7 +66,7 @@ class DedicatedDiskTest {
 
     assertThat(cli.json("stats").path("storedBytes")).isEqualTo(size);
     cli.good("commit", "live");
-    cli.good("remove", "a", "--all");
+    cli.good("remove", "a", "--all", "--purge");
     cli.good("gc");
     cli.good("verify");
     cli.good("repair");

@@ -10,6 +10,7 @@ import io.intarsia.interop.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -60,11 +61,44 @@ class FullDiskTest {
           cli.good("checkin", garbage, "garbage");
           assertOutOfSpace(cli.run("checkin", large, "large"));
           cli.good("remove", "garbage@1");
+          cli.good("gc");
+          Cli.Outcome refused = cli.run("checkin", large, "large");
+          assertOutOfSpace(refused);
+          assertThat(refused.err()).containsPattern("--purge.*would free (8\\.[5-9]|9\\.\\d) MiB");
+          cli.good("remove", "garbage@1", "--purge");
           Tool.upTo(1, "dd", "if=/dev/zero", "of=" + point.resolve("filler"), "bs=64k");
           cli.good("gc");
           Tool.run("rm", point.resolve("filler"));
           assertStillWorks(cli, small);
           cli.good("checkin", garbage, "again");
+        });
+  }
+
+  @Test
+  @Tag("root")
+  void onlyWhatRetentionRemovedGoesEarlyWhenSpaceIsShort() throws IOException {
+    Kernel.required();
+    Path disk = directory.resolve("disk");
+    Tool.run("mke2fs", "-q", "-F", "-t", "ext4", "-m", "0", disk, "40M");
+    List<Path> versions = new ArrayList<>();
+    for (int i = 1; i <= 3; i++) {
+      versions.add(Images.random(directory.resolve("v" + i), SEED + i, 1 << 20));
+    }
+    Kernel.mounted(
+        disk,
+        "loop",
+        point -> {
+          Cli cli = Cli.create(point.resolve("store"));
+          versions.forEach(each -> cli.good("checkin", each, "vm"));
+          cli.good("remove", "vm@1");
+          cli.good("remove", "vm", "--keep-last", "1");
+          assertThat(cli.json("gc", "--dry-run").get("freedBytes").asLong()).isLessThan(100_000);
+
+          fill(point);
+          Tool.run("truncate", "--size=-1M", point.resolve("filler"));
+          cli.good("gc");
+          cli.refused("freed by gc", "undelete", "vm@2");
+          cli.good("undelete", "vm@1");
         });
   }
 
@@ -90,9 +124,9 @@ class FullDiskTest {
             fill(point);
             assertOutOfSpace(cli.run("checkin", large, "large"));
             assertReads(cli, small);
-            cli.good("remove", "more@" + version);
+            cli.good("remove", "more@" + version, "--purge");
             fill(point);
-            cli.good("remove", "garbage@" + version);
+            cli.good("remove", "garbage@" + version, "--purge");
             fill(point);
             assertReads(cli, small);
             assertThat(cli.json("gc").get("freedBytes").asLong()).isGreaterThan(2_000_000);
@@ -124,7 +158,7 @@ class FullDiskTest {
           cli.good("checkin", first, "vm");
           cli.good("checkin", second, "vm");
           cli.good("mirror", directory.resolve("mirror"));
-          cli.good("remove", "vm@1");
+          cli.good("remove", "vm@1", "--purge");
           assertThat(cli.json("gc").get("deferredBytes").asLong()).isGreaterThan(600_000);
           fill(point);
           Tool.run("truncate", "--size=-1M", point.resolve("filler"));

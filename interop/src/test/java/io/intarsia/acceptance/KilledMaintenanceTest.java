@@ -56,7 +56,7 @@ class KilledMaintenanceTest {
       Images.resize(half, IMAGE_BYTES);
       images.put("half-" + i, half);
       Stored.checkIn(store, half, "half-" + i);
-      Cli.at(store).good("remove", "removed-" + i + "@1");
+      Cli.at(store).good("remove", "removed-" + i + "@1", "--purge");
     }
     long millis = measureMillis(copy(store), "gc");
     for (int i = 0; i < KILLS; i++) {

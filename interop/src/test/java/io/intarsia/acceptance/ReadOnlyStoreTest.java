@@ -45,6 +45,7 @@ class ReadOnlyStoreTest {
           Cli cli = Cli.create(point.resolve("store"));
           cli.good("checkin", image, "image");
           cli.good("checkin", gone, "gone");
+          cli.good("config", "undelete.days", "0");
           cli.good("remove", "gone");
           Cli.at(point.resolve("sealed")).good("--key-file", key, "init", "--encrypt");
         });

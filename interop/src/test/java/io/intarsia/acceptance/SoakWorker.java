@@ -194,7 +194,7 @@ final class SoakWorker {
       return;
     }
     int version = random.nextBoolean() ? known.firstKey() : known.lastKey();
-    Cli.Outcome outcome = runAndMaybeKill("remove", name + "@" + version);
+    Cli.Outcome outcome = runAndMaybeKill("remove", name + "@" + version, "--purge");
     if (outcome.status() == 0 || !listVersions(name).contains(version)) {
       known.remove(version);
     }

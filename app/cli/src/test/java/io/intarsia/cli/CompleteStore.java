@@ -111,6 +111,7 @@ public final class CompleteStore implements AutoCloseable {
     good("checkin", disk("first"), "disk");
     good("config", "gc.slack", "0%");
     good("checkin", disk("second"), "disk", "--keep-file");
+    good("config", "undelete.days", "0");
     good("remove", "disk@1");
     good("gc");
     good("config", "gc.slack", "1%");

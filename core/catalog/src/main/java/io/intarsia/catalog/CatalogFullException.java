@@ -8,7 +8,7 @@ public final class CatalogFullException extends CatalogException {
     super(
         "no space left for "
             + file
-            + ": remove versions that are no longer needed and run 'intarsia gc', which works even"
+            + ": remove unneeded versions with 'intarsia remove --purge' and run 'intarsia gc', which work even"
             + " on a full disk",
         cause);
   }

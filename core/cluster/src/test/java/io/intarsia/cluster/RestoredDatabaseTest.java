@@ -126,6 +126,7 @@ class RestoredDatabaseTest {
   @Test
   void restoredBackupHasAllItsVersionsDespiteGc() throws IOException {
     run("one", this::checkIn);
+    run("one", library -> library.changeSettings(settings -> settings.withUndeleteDays(0)));
     run("one", this::checkIn);
     Path dump = server.dump(database);
     Map<Integer, byte[]> before = Map.copyOf(disks);

@@ -1,8 +1,10 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
@@ -156,6 +158,7 @@ import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.ReencryptResult;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.repair.RebuildIndex;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -299,7 +302,7 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public CheckInResult checkIn(CheckInRequest request, Progress progress) throws IOException {
-    return workspaces.call(workspace -> {
+    return storing(workspace -> {
       workspace.requireWritable();
       return afterCheckIn(
           workspace, new CheckIn(workspace, request, progress).run(), request.backing() != null);
@@ -309,7 +312,7 @@ final class LocalLibrary implements LocalServices {
   @Override
   public CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException {
-    return workspaces.call(workspace -> {
+    return storing(workspace -> {
       workspace.requireWritable();
       return afterCheckIn(
           workspace,
@@ -321,7 +324,7 @@ final class LocalLibrary implements LocalServices {
   @Override
   public CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
       throws IOException {
-    return workspaces.call(workspace -> {
+    return storing(workspace -> {
       workspace.requireWritable();
       return afterCheckIn(
           workspace, new CheckIn(workspace, request, progress).run(disk), disk.base() != null);
@@ -331,11 +334,29 @@ final class LocalLibrary implements LocalServices {
   @Override
   public CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
       throws IOException {
-    return workspaces.call(workspace -> {
+    return storing(workspace -> {
       workspace.requireWritable();
       // Few backups are ever searched for packages, so the first query reads them.
       return afterCheckIn(workspace, new CheckIn(workspace, request, progress).run(machine), true);
     });
+  }
+
+  /** Runs a check-in. If the store is full, the error says how much a purge would free. */
+  private CheckInResult storing(IoFunction<Workspace, CheckInResult> checkIn) throws IOException {
+    try {
+      return workspaces.call(checkIn::apply);
+    } catch (StoreFullException full) {
+      long bytes = 0;
+      try {
+        bytes = workspaces.callAlone(each -> new CollectGarbage(each, Progress.none()).purgeableBytes());
+      } catch (IOException e) {
+        DebugLog.ignored("cannot estimate what a purge would free", e);
+      }
+      throw bytes <= 0
+          ? full
+          : full.adding(
+              "purging the versions in 'intarsia list --removed' would free " + SizeText.of(bytes));
+    }
   }
 
   private static CheckInResult afterCheckIn(

@@ -185,6 +185,7 @@ class MirrorDamageTest {
             : Libraries.create(store, options)) {
       checkIn(library, "a@1");
       checkIn(library, "a@2");
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       library.remove(ImageReference.parse("a@1"), false);
       library.gc(false, Progress.none());
       library.changeSettings(

@@ -87,7 +87,9 @@ class TwoWritersTest {
   void createMirror() throws IOException {
     old = directory.resolve("old");
     other = directory.resolve("other");
-    Libraries.create(old, StoreOptions.ofChunkSize(4096)).close();
+    try (Library library = Libraries.create(old, StoreOptions.ofChunkSize(4096))) {
+library.changeSettings(settings -> settings.withUndeleteDays(0));
+}
     backUp(old);
     backUp(old);
     assertThat(finish(old)).isEqualTo("done");

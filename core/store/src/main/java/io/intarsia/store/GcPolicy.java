@@ -13,7 +13,7 @@ package io.intarsia.store;
 public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int undeleteDays) {
   private static final int MAX_KEEP_DAYS = 3650;
 
-  public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14, 0);
+  public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14, 7);
 
   /**
    * @throws IllegalArgumentException if a value is out of its range

@@ -74,4 +74,11 @@ public record StoreSettings(
   static StoreSettings first(StoreHeader header) {
     return new StoreSettings(header.options(), GcPolicy.DEFAULT);
   }
+
+  /** Returns a copy in which gc keeps removed versions for so many days; 0 frees them at once. */
+  public StoreSettings withUndeleteDays(int days) {
+    GcPolicy changed = new GcPolicy(gc.rewriteBelow(), gc.slack(), gc.auto(), gc.keepDays(), days);
+    return new StoreSettings(
+        options, changed, checksFrames, heals, accessOfAll, readCacheBytes, acceptsDecrypted);
+  }
 }

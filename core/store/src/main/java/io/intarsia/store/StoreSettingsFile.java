@@ -16,10 +16,10 @@ public final class StoreSettingsFile {
   static final int LENGTH = 48;
 
   private static final String MAGIC = "INTSETT\n";
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
-  /** Used only while removed versions are kept, which the gc of older releases would free. */
-  private static final int UNDELETE_VERSION = 2;
+  /** Has no undelete period, so the default applies. */
+  private static final int FIRST_VERSION = 1;
 
   /** Used only while its flag is set, which older releases would read as "no frame checks". */
   private static final int DECRYPTED_VERSION = 3;
@@ -53,8 +53,7 @@ public final class StoreSettingsFile {
 
   static byte[] encode(StoreSettings settings) {
     byte[] bytes = new byte[LENGTH];
-    int version = settings.gc().undeleteDays() == 0 ? VERSION : UNDELETE_VERSION;
-    Magic.put(bytes, MAGIC, settings.acceptsDecrypted() ? DECRYPTED_VERSION : version);
+    Magic.put(bytes, MAGIC, settings.acceptsDecrypted() ? DECRYPTED_VERSION : VERSION);
     LittleEndian.put16(bytes, UNDELETE_DAYS, settings.gc().undeleteDays());
     bytes[PARITY_DISABLED] = (byte) (settings.heals() ? 0 : 1);
     bytes[DEFAULT_ACCESS] = (byte) settings.accessOfAll();
@@ -80,7 +79,7 @@ public final class StoreSettingsFile {
       throw new DamagedException(file, "expected " + LENGTH + " bytes, found " + bytes.length);
     }
     try {
-      int version = Math.clamp(Magic.version(bytes), VERSION, DECRYPTED_VERSION);
+      int version = Math.clamp(Magic.version(bytes), FIRST_VERSION, DECRYPTED_VERSION);
       Magic.check(file, bytes, MAGIC, version, CHECKSUM);
       StoreOptions options =
           new StoreOptions(
@@ -95,7 +94,9 @@ public final class StoreSettingsFile {
               LittleEndian.u16(bytes, SLACK),
               LittleEndian.u16(bytes, AUTO),
               keepDays == 0 ? GcPolicy.DEFAULT.keepDays() : keepDays - 1,
-              LittleEndian.u16(bytes, UNDELETE_DAYS));
+              version == FIRST_VERSION
+                  ? GcPolicy.DEFAULT.undeleteDays()
+                  : LittleEndian.u16(bytes, UNDELETE_DAYS));
       return new StoreSettings(
           options,
           gc,

@@ -57,6 +57,16 @@ class SettingsTest {
   }
 
   @Test
+  void aFileWithoutAnUndeletePeriodGetsTheDefault() throws IOException {
+    change(settings().withUndeleteDays(0));
+    byte[] bytes = Files.readAllBytes(directory.resolve("settings"));
+    bytes[8] = 1;
+    LittleEndian.put64(bytes, 40, TwinCrc.of(bytes, 0, 40));
+    Files.write(directory.resolve("settings"), bytes);
+    assertThat(settings().gc().undeleteDays()).isEqualTo(7);
+  }
+
+  @Test
   void rejectsChunkSizeChange() {
     StoreSettings other = new StoreSettings(StoreOptions.ofChunkSize(8 << 10), GcPolicy.DEFAULT);
     assertThatThrownBy(() -> change(other)).isInstanceOf(IllegalArgumentException.class);
@@ -68,7 +78,7 @@ class SettingsTest {
     byte[] bytes = Files.readAllBytes(directory.resolve("settings"));
     assertThat(bytes)
         .hasSize(48)
-        .startsWith('I', 'N', 'T', 'S', 'E', 'T', 'T', '\n', 1, 0)
+        .startsWith('I', 'N', 'T', 'S', 'E', 'T', 'T', '\n', 2, 0, 0, 0, 0, 0, 7, 0)
         .containsSubsequence(0, 0, 16, 0, 3, 0, 0, 0, 0, 0, 0, 4, 0, 0, 0, 0, 50, 0, 3, 0, 0, 0);
     byte[] newer = bytes.clone();
     newer[8] = 4;

@@ -119,7 +119,7 @@ class ImageFileTest {
     cli.good("checkin", image, "kept", "--keep-file", "--no-index");
     cli.good("checkin", directory.resolve("disk.raw"), "kept");
     cli.refused("was not kept", "checkout", "kept@2", directory.resolve("out"), "--original");
-    cli.good("remove", "disk", "--all");
+    cli.good("remove", "disk", "--all", "--purge");
     cli.good("reindex", "kept@1");
     cli.good("gc");
     cli.good("optimize");

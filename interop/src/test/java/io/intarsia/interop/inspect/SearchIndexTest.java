@@ -144,7 +144,7 @@ class SearchIndexTest {
     cli.good("checkin", image, "third");
     cli.good("reindex", "--text");
     assertThat(textIndexBytes().contains("goesaway")).isTrue();
-    cli.good("remove", "third@1");
+    cli.good("remove", "third@1", "--purge");
     assertThat(images("search", "--text", "goesaway")).isEmpty();
     cli.good("gc");
     assertThat(textIndexBytes().contains("goesaway")).isFalse();

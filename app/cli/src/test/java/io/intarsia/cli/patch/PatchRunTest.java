@@ -63,6 +63,7 @@ class PatchRunTest {
 
   PatchRunTest(@TempDir Path directory) throws IOException {
     library = LocalServices.of(Libraries.create(directory.resolve("store"), 64 << 10));
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
     world = new SimulatedOperations(library, directory.resolve("disk"));
     world.download(false);
     accepted.put(BASE, defaultOf(BASE));

@@ -65,7 +65,7 @@ public final class RemoveCommand extends LibraryCommand {
           "Let the next gc free the data even during undelete.days or the grace period of a backup. This also works on versions that you removed"
               + " earlier.");
   private final Argument<Boolean> dryRun =
-      flag("--dry-run", "Show what would be removed and how much space gc would then free.");
+      flag("--dry-run", "Show what would be removed and how much space gc would eventually free.");
 
   public RemoveCommand(Intarsia program) {
     super(
@@ -73,9 +73,9 @@ public final class RemoveCommand extends LibraryCommand {
         "Remove versions of an image.",
         "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
             + " retention policy. A version is kept if at least one --keep option selects it. Protected versions are never removed.",
-        "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically. Until"
-            + " gc frees the data, 'undelete' can recover a version. To make gc wait for some days, set"
-            + " undelete.days. Version numbers are never reused.",
+        "'undelete' can recover a version for 7 days, or as long as undelete.days says; then 'gc' frees its space."
+            + " With --purge, the next gc does, and so it does for the --keep options if space is short. Set"
+            + " gc.auto with 'intarsia config' to run gc automatically. Version numbers are never reused.",
         "The --keep options spare a version that a derived image needs for 'rebase'. If you remove it"
             + " explicitly, a warning names that image, and gc does not run automatically.");
     examples(
@@ -140,7 +140,12 @@ public final class RemoveCommand extends LibraryCommand {
       throws IOException {
     RemoveResult plan = planByArrival(library, name, policy);
     for (int version : plan.versions()) {
-      library.remove(new ImageReference(name, version), dryRun);
+      ImageReference expired = new ImageReference(name, version);
+      if (dryRun) {
+        library.remove(expired, true); // checks the permission
+      } else {
+        library.recovery().removeWithGrace(expired);
+      }
     }
     return new RemoveResult(name, plan.versions(), dryRun, plan.warnings(), List.of());
   }

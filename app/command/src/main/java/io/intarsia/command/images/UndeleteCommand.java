@@ -22,8 +22,8 @@ public final class UndeleteCommand extends LibraryCommand {
     super(
         program,
         "Recover a removed version.",
-        "Verifies the data, then restores the version under its old number. This is possible until gc frees the data."
-            + " To guarantee a recovery period, set undelete.days with 'intarsia config'. Run 'intarsia list"
+        "Verifies the data, then restores the version under its old number. This is possible until gc frees the data,"
+            + " normally after 7 days; the setting undelete.days changes that. Run 'intarsia list"
             + " --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }

@@ -45,7 +45,7 @@ public final class ExpireCommand extends LibraryCommand {
             + " version arrived in this store, which a client cannot forge. A history that arrived on one day is"
             + " kept according to its creation times.",
         "This includes images that are not VM backups. Locked images and the safety backups of 'restore --replace'"
-            + " are skipped. Unless the store is short of space, 'undelete' can recover a version for 48 hours.",
+            + " are skipped. Unless the store is short of space, 'undelete' can recover a version for 7 days (undelete.days).",
         "An image that fails does not stop the others, and the exit status is then 1.");
     examples(
         "intarsia expire --keep-within 30d --keep-monthly 12 --dry-run",

@@ -19,7 +19,8 @@ public final class GcCommand extends LibraryCommand {
     super(
         program,
         "Free the space used by unreferenced data.",
-        "Garbage collection deletes data that no version needs any more. Check-ins and reads can continue while"
+        "Garbage collection deletes data that no version needs any more. It keeps removed versions for 7"
+            + " days (undelete.days), unless 'remove --purge' has ended that. Check-ins and reads can continue while"
             + " gc runs.",
         "In a store that has a mirror, gc repacks only about twice as much data as was added since its last run,"
             + " because the mirror has to upload it again. If the disk is short of space, gc repacks enough to end the shortage. There is no limit if gc.slack is 0, or for 'intarsia optimize'.");

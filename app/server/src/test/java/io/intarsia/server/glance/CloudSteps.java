@@ -282,7 +282,10 @@ final class CloudSteps {
 
   private void collectGarbage() throws IOException {
     story.add("gc");
-    any(servers).library.gc(false, Progress.none());
+    // Freeing at once shows whether anything still needs a removed version.
+var library = any(servers).library;
+library.changeSettings(settings -> settings.withUndeleteDays(0));
+library.gc(false, Progress.none());
     model.versions().forEach(version -> version.mayBeFreed = !version.isPresent);
   }
 

@@ -95,6 +95,7 @@ class CompressedDownloadTest {
       assertThat(bytesRebuiltByDownload(cloud, id)).isEqualTo(PAGE_BYTES);
       assertThat(pages()).isEqualTo(pages);
 
+      cloud.library.changeSettings(settings -> settings.withUndeleteDays(0));
       assertThat(cloud.status(OWNER, "DELETE", "images/" + id, "")).isEqualTo(204);
       cloud.library.gc(false, Progress.none());
       assertThat(pages()).isEmpty();

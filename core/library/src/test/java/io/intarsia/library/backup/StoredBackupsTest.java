@@ -173,6 +173,7 @@ class StoredBackupsTest {
       for (int i = 0; i < BackupEntry.MAX_MADE + 1; i++) {
         backUp(library, "web");
       }
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       library.remove(new ImageReference("web", 9), false);
       library.gc(false, Progress.none());
       library.verify(VerifyRequest.full(), Progress.none());

@@ -161,6 +161,7 @@ class BootsTest {
       simulateBoot(library);
       disk[100]++;
       checkIn(library);
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       library.remove(new ImageReference("image", 1), false);
       library.gc(false, Progress.none());
       assertThat(LocalServices.of(library).boots().trace(IMAGE).runs()).hasSize(READS);

@@ -89,6 +89,7 @@ class CheckInBesideGcTest {
     public void end() {
       if (isCheckingIn && ++runs == 1) {
         try {
+          other.changeSettings(settings -> settings.withUndeleteDays(0));
           other.remove(ImageReference.parse(name), false);
           other.gc(false, Progress.none());
         } catch (IOException e) {

@@ -161,6 +161,7 @@ class SameVersionTest {
     var before = library.show(ImageReference.parse("image@1"));
     var after = library.show(ImageReference.parse("other"));
     assertThat(after.disks()).isEqualTo(before.disks());
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
     library.remove(ImageReference.parse("image@1"), false);
     library.remove(ImageReference.parse("image@2"), false);
     library.gc(false, Progress.none());
@@ -318,6 +319,7 @@ class SameVersionTest {
           library.checkIn(
               CheckInRequest.of(disk, "other"),
               new OnFirstProgress(() -> {
+                other.changeSettings(settings -> settings.withUndeleteDays(0));
                 other.remove(ImageReference.parse("image"), false);
                 assertThat(other.gc(false, Progress.none()).waitingBytes()).isPositive();
               }));

@@ -66,6 +66,7 @@ class LongCheckOutTest {
     writes++;
     if (writes == 1) {
       try (Library library = Libraries.open(store)) {
+        library.changeSettings(settings -> settings.withUndeleteDays(0));
         library.remove(new ImageReference("gone", 1), false);
         library.gc(false, Progress.none());
       }

@@ -345,6 +345,7 @@ class QuarantineTest {
     checkIn("vm");
     assertStored("vm@2", disk);
     assertThat(damaged()).containsExactly(true, false, false);
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
     library.remove(ImageReference.parse("vm@1"), false);
     library.gc(false, NONE);
     assertThat(verifies()).isTrue();

@@ -192,6 +192,7 @@ class DeployTest {
   @Test
   void deploysOverAVersionThatWasRemoved() throws IOException {
     deploy("disk@1");
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
     library.remove(new ImageReference("disk", 1), false);
     library.gc(false, Progress.none());
     deploy("disk@2");

@@ -35,6 +35,7 @@ class AffectedVersionsTest {
         AffectedVersions affected = new AffectedVersions(workspace)) {
       assertThat(affected.all()).hasSize(2);
       try (Library other = Libraries.open(store)) {
+        other.changeSettings(settings -> settings.withUndeleteDays(0));
         other.remove(ImageReference.parse("removed"), false);
         assertThat(other.gc(false, Progress.none()).freedBytes()).isPositive();
       }

@@ -104,6 +104,7 @@ class ManifestCopiesTest {
       assertThat(library.reindex(VERSION, NONE).id()).isEqualTo(checkedIn);
       library.gc(false, NONE);
       assertThat(copies()).containsExactly(copy(checkedIn));
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       library.remove(VERSION, false);
       library.gc(false, NONE);
       assertThat(copies()).isEmpty();

@@ -51,12 +51,16 @@ class DiskSessionTest {
   private Library create(boolean encrypted) throws IOException {
     store = temporary.resolve("store");
     StoreOptions options = StoreOptions.ofChunkSize(16 << 10);
-    if (!encrypted) {
-      return Libraries.create(store, options);
+    Library library;
+    if (encrypted) {
+      Secret secret = Secret.of(new byte[32]);
+      keys = () -> secret;
+      library = Libraries.createEncrypted(store, options, secret).library();
+    } else {
+      library = Libraries.create(store, options);
     }
-    Secret secret = Secret.of(new byte[32]);
-    keys = () -> secret;
-    return Libraries.createEncrypted(store, options, secret).library();
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
+    return library;
   }
 
   private void checkIn(Library library, String name, byte[] disk) throws IOException {

@@ -50,6 +50,7 @@ class OpenDiskTest {
 
   private void removeAndCollect() throws IOException {
     try (Library other = Libraries.open(store)) {
+      other.changeSettings(settings -> settings.withUndeleteDays(0));
       other.remove(new ImageReference("image", 1), false);
       other.gc(false, Progress.none());
       other.gc(false, Progress.none());
@@ -133,6 +134,7 @@ class OpenDiskTest {
   void opensARemovedVersionByIdUntilGc() throws IOException {
     try (Library library = Libraries.open(store)) {
       String id = library.versions("image").getFirst().id();
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       library.remove(new ImageReference("image", 1), false);
       try (ByteSource opened = library.openDisk(id, 0)) {
         assertThat(opened.read(0, SIZE)).isEqualTo(disk);

@@ -40,6 +40,7 @@ class GcBesideOthersTest {
 
   private void removeAndCollect(String name) throws IOException {
     try (Library other = Libraries.open(store)) {
+      other.changeSettings(settings -> settings.withUndeleteDays(0));
       other.remove(new ImageReference(name, 1), false);
       other.gc(false, Progress.none());
     }

@@ -5,6 +5,7 @@ import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootTraces;
+import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Position;
@@ -66,6 +67,17 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     numbers.forEach(number -> without.add(new VersionId(image.id(), number)));
     return new FreedSpace(workspace)
         .expected(Gc.plan(workspace.store(), new VersionRoots(workspace, without), limit()));
+  }
+
+  /** How much more gc would free if the removed versions that it keeps were purged. */
+  public long purgeableBytes() throws IOException {
+    Set<VersionId> retained = new HashSet<>();
+    new RemovedVersions(workspace)
+        .retained(workspace.intactCatalog())
+        .forEach(each -> retained.add(each.id()));
+    return retained.isEmpty()
+        ? 0
+        : run(new VersionRoots(workspace, retained), true).freedBytes() - run(true).freedBytes();
   }
 
   /** Runs gc if the {@code gc.auto} threshold is reached; otherwise returns null. */

@@ -300,7 +300,7 @@ public final class Repair {
         lostFiles.add(StoreFile.SETTINGS.names().getFirst());
         settings.reset();
         notes.add(
-            "the settings were damaged and have been reset to the defaults; if you had set"
+            "the settings were damaged and have been reset to the defaults; if you had raised"
                 + " undelete.days, set it again before gc runs");
       }
     }

@@ -12,6 +12,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NeededBases;
+import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.publish.PublicationFile;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
@@ -187,7 +188,7 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
               workspace.permissions().requireRelease(image);
               Version version = present(catalog, image, reference);
               return version != null && isDisposable(catalog, image, version)
-                  ? records(new CatalogChange.VersionRemoved(version.id(), workspace.now()))
+                  ? List.of(VersionRecord.of(new CatalogChange.VersionRemoved(version.id(), workspace.now()), List.of(RemovedVersions.EXPIRED)))
                   : List.of();
             }));
   }

@@ -6,6 +6,7 @@ import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.history.HistoryChanges;
+import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.maintenance.CollectGarbage;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +78,7 @@ class CheckOutLookUpsTest {
     checkOut(2);
     try (Workspace workspace = new Workspace(store)) {
       new HistoryChanges(workspace).remove(ImageReference.parse("image@1"), false);
+new RemovedVersions(workspace).purge("image", List.of(1));
       long freed = new CollectGarbage(workspace, Progress.none()).run(false).freedBytes();
       assertThat(freed).as("bytes freed by gc").isPositive();
     }

@@ -38,13 +38,8 @@ record GracePeriod(Workspace workspace) {
   /** Ends the search for removals where the records' times cannot. */
   private static final int MAX_BACKUPS_SEARCHED = 100;
 
-  /** The removed versions that gc keeps. */
-  List<Version> retained(Catalog catalog) throws IOException {
-    List<Version> recent = recent(catalog);
-    return recent.isEmpty() || isShortOfSpace(catalog, recent) ? List.of() : recent;
-  }
-
-  private List<Version> recent(Catalog catalog) throws IOException {
+  /** The removed versions whose period has not ended. */
+  List<Version> recent(Catalog catalog) throws IOException {
     Instant now = workspace.now();
     List<Version> recent = new ArrayList<>();
     Set<VersionId> decided = new HashSet<>();
@@ -84,7 +79,7 @@ record GracePeriod(Workspace workspace) {
   }
 
   /** Whether the disk is nearly full, or lacks the space for two more backups like the latest. */
-  private boolean isShortOfSpace(Catalog catalog, List<Version> recent) throws IOException {
+  boolean isShortOfSpace(Catalog catalog, List<Version> recent) throws IOException {
     if (workspace.location().host() != null) {
       return false; // the size of a cluster's bucket is unknown
     }

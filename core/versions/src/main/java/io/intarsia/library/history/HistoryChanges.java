@@ -213,7 +213,7 @@ public final class HistoryChanges {
         }
       }
     }
-    List<String> notes = policy.grace() ? List.of(GracePeriod.NOTE) : List.of();
+    List<String> notes = List.of(policy.grace() ? GracePeriod.NOTE : RemovedVersions.EXPIRED);
     for (int number : dryRun ? List.<Integer>of() : expired) {
       commitRecord(
           workspace,

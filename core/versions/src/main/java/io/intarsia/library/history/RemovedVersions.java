@@ -31,26 +31,43 @@ public record RemovedVersions(Workspace workspace) {
   private static final String PURGE = "purge ";
   private static final int PURGES_PER_RECORD = 10_000;
 
-  /** The versions that were removed recently enough and have not been purged since. */
+  /** Marks the record of a removal by retention that has no {@link GracePeriod}. */
+  public static final String EXPIRED = "expired";
+
+  private record Removal(Version version, boolean isByRetention) {}
+
+  /**
+   * The versions that were removed recently enough and have not been purged since. Those that
+   * retention removed count only while there is space, so that they never make a backup fail.
+   */
   public List<Version> retained(Catalog catalog) throws IOException {
-    List<Version> retained = new ArrayList<>(withinUndeleteDays(catalog));
-    retained.addAll(new GracePeriod(workspace).retained(catalog));
+    GracePeriod grace = new GracePeriod(workspace);
+    List<Version> retained = new ArrayList<>();
+    List<Version> expired = new ArrayList<>(grace.recent(catalog));
+    for (Removal each : withinUndeleteDays(catalog)) {
+      (each.isByRetention() ? expired : retained).add(each.version());
+    }
+    if (!expired.isEmpty() && !grace.isShortOfSpace(catalog, expired)) {
+      retained.addAll(expired);
+    }
     return retained;
   }
 
-  private List<Version> withinUndeleteDays(Catalog catalog) throws IOException {
+  private List<Removal> withinUndeleteDays(Catalog catalog) throws IOException {
     Store store = workspace.store();
     // a server may have opened the store before the setting was changed
     StoreSettings settings =
         store.damages().isEmpty() ? SettingsFiles.of(store).read() : store.settings();
     int days = settings.gc().undeleteDays();
-    return days == 0
-        ? List.of()
-        : removedAfter(catalog, workspace.now().minus(Duration.ofDays(days)));
+    return days == 0 ? List.of() : removals(catalog, workspace.now().minus(Duration.ofDays(days)));
   }
 
   /** The versions that were removed after an instant and have not been purged since. */
   public List<Version> removedAfter(Catalog catalog, Instant since) throws IOException {
+    return removals(catalog, since).stream().map(Removal::version).toList();
+  }
+
+  private List<Removal> removals(Catalog catalog, Instant since) throws IOException {
     Map<VersionId, Version> recent = new HashMap<>();
     for (Image image : catalog.images()) {
       for (Version version : catalog.versions(image.id(), true)) {
@@ -62,13 +79,15 @@ public record RemovedVersions(Workspace workspace) {
         }
       }
     }
-    List<Version> retained = new ArrayList<>();
+    List<Removal> retained = new ArrayList<>();
     for (long number = catalog.lastRecord(); number > 0 && !recent.isEmpty(); number--) {
       VersionRecord entry = record(catalog, number);
       purged(entry).forEach(recent::remove);
       if (entry.change() instanceof CatalogChange.VersionRemoved removed
           && recent.containsKey(removed.id())) {
-        retained.add(recent.remove(removed.id()));
+        boolean isByRetention =
+            entry.notes().contains(EXPIRED) || entry.notes().contains(GracePeriod.NOTE);
+        retained.add(new Removal(recent.remove(removed.id()), isByRetention));
       }
     }
     return retained;

@@ -139,7 +139,7 @@ public final class CheckInDiskCommand extends CheckInCommand {
                   Sizes.text(library.directory().toFile().getUsableSpace()),
                   isEmpty
                       ? "enlarge its file system, or choose another store with --store"
-                      : "remove versions that are no longer needed and run 'intarsia gc', which works even on a full disk"),
+                      : e instanceof StoreFullException full ? full.advice() : StoreFullException.ADVICE),
           e);
     }
   }

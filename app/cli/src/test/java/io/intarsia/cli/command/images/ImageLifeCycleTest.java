@@ -142,7 +142,7 @@ class ImageLifeCycleTest {
   }
 
   private static Step remove(String version) {
-    return step("remove " + version)
+    return step("remove --purge " + version)
         .refused("can only read and add versions", WRITE_TOKEN)
         .refused("can only read, add and release versions", RELEASE_TOKEN);
   }

@@ -102,6 +102,7 @@ class UndeleteTest {
 
   @Test
   void longerRetentionNeitherRevivesAFreedVersionNorBlocksGc() {
+runSuccessfully("config", "undelete.days", "0");
     runSuccessfully("remove", "web@1");
     runSuccessfully("gc");
     runSuccessfully("config", "undelete.days", "7");
@@ -121,7 +122,6 @@ class UndeleteTest {
 
   @Test
   void gcKeepsRemovedVersionsUntilTheyArePurged() {
-    runSuccessfully("config", "undelete.days", "7");
     runSuccessfully("remove", "web@1", "--purge");
     runSuccessfully("undelete", "web@1");
     runSuccessfully("remove", "web", "--all");
@@ -139,7 +139,6 @@ class UndeleteTest {
 
   @Test
   void gcFreesRemovedVersionsAfterTheUndeletePeriod() throws IOException {
-    runSuccessfully("config", "undelete.days", "7");
     try (Workspace workspace = new Workspace(store)) {
       for (int number = 1; number <= 2; number++) {
         var removed =
@@ -175,6 +174,7 @@ class UndeleteTest {
 
   @Test
   void survivesAGcThatCondemnsTheDataAfterItWasVerified() throws IOException {
+runSuccessfully("config", "undelete.days", "0");
     runSuccessfully("remove", "web@1");
     try (LocalServices library = LocalServices.of(Libraries.open(store));
         Library other = Libraries.open(store)) {

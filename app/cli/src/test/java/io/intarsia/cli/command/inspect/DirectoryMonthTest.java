@@ -105,7 +105,8 @@ class DirectoryMonthTest {
   }
 
   @Test
-  void onlyAFullDiskEndsTheUndeletePeriodOfOtherImages() throws IOException {
+  void onlyAFullDiskFreesTheRemovedVersionsOfOtherImages() throws IOException {
+Run.good(home, "config", "undelete.days", "0");
     for (String image : List.of("first", "second")) {
       Run.good(
           home, "checkin", Files.write(home.resolve(image), bytes(20 << 20)).toString(), image);

@@ -283,7 +283,7 @@ class MirrorInPlaceTest {
         Library library = library(location);
         ByteSource disk = library.openDisk(ImageReference.parse("web@2"), 0)) {
       assertReads(disk, bytes, 0, 4096);
-      run(0, "remove web@1");
+      run(0, "remove web@1 --purge");
       run(0, change);
       run(0, "mirror ~/mirror");
       assertThat(pack).doesNotExist();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.Run;
+import io.intarsia.store.GcPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ class MirroredGcTest {
   @BeforeEach
   void mirrorTwoVersions() throws IOException {
     Run.good(home, "init");
+Run.good(home, "config", "undelete.days", "0");
     Run.good(home, "config", "frame.size", "64KiB");
     Run.good(home, "config", "pack.size", "256KiB");
     byte[] disk = new byte[64 * CHUNK];
@@ -94,6 +96,19 @@ class MirroredGcTest {
     assertThat(Run.good(home, "optimize", "--dry-run").err()).contains(warning);
     assertThat(Run.good(home, "optimize").err()).contains(warning);
     assertThat(Run.good(home, "optimize").err()).doesNotContain("converting");
+  }
+
+  @Test
+  void aRemovedVersionComesBackFromTheMirrorAlone() throws IOException {
+    Run.good(home, "config", "undelete.days", "" + GcPolicy.DEFAULT.undeleteDays());
+    Run.good(home, "remove", "vm", "--all");
+    Run.good(home, "gc");
+    updateMirror();
+    String restored = "--store=" + home.resolve("restored");
+    Run.good(home, restored, "mirror", "--restore", home.resolve("mirror").toString());
+    Run.good(home, restored, "undelete", "vm@1");
+    assertThat(Run.good(home, restored, "checkout", "vm@1", "-").out())
+        .isEqualTo(Files.readAllBytes(home.resolve("1.raw")));
   }
 
   private void updateMirror() {

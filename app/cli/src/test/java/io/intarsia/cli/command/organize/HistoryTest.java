@@ -204,7 +204,7 @@ class HistoryTest {
     assertThat(Run.good(home, "remove", "noise", "--dry-run").text())
         .contains("would remove noise@1\n", "would free 2.9 MiB\n");
     assertThat(version("noise")).isEqualTo(1);
-    Run.good(home, "remove", "noise");
+    Run.good(home, "remove", "noise", "--purge");
     assertThat(Run.json(home, "gc").get("freedBytes").asLong())
         .isCloseTo(gc.get("freedBytes").asLong(), Offset.offset(150_000L));
   }

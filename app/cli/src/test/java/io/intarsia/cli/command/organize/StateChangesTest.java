@@ -66,6 +66,7 @@ class StateChangesTest {
 
   @Test
   void gcRunsAutomaticallyAboveTheThreshold() {
+Run.good(home, "config", "undelete.days", "0");
     assertThat(Run.json(home, "remove", "disk@1").get("gc").isNull()).isTrue();
     Run.good(home, "config", "gc.auto", "50%");
     assertThat(Run.json(home, "remove", "disk@2").get("gc").get("freedBytes").asLong())
@@ -92,7 +93,7 @@ class StateChangesTest {
     JsonNode dryRun = Run.json(home, "remove", "disk", "--keep-last", "1", "--dry-run");
     assertThat(dryRun.get("versions")).hasSize(2);
     assertThat(Run.json(home, "versions", "disk")).hasSize(3);
-    Run.good(home, "remove", "disk", "--keep-last", "1");
+    Run.good(home, "remove", "disk", "--keep-last", "1", "--purge");
     assertThat(Run.json(home, "versions", "disk")).hasSize(1);
     assertThat(Run.json(home, "gc").get("freedBytes").asLong()).isPositive();
     assertThat(Run.json(home, "verify").get("damaged")).isEmpty();

@@ -109,7 +109,7 @@ class ClusterTest {
       assertThat(ranges.filter(Files::isRegularFile).count()).isBetween(1L, chunks / 8L);
     }
     assertThat(run(other, key, "optimize", "--dry-run").text()).contains("amplification is 1.0");
-    run(other, key, "remove", "db@1");
+    run(other, key, "remove", "db@1", "--purge");
     run(other, key, "gc");
     assertDisk(one, key, "db@2");
     run(one, key, "verify");
@@ -197,7 +197,7 @@ class ClusterTest {
     run(other, key, "remove", "web@1");
     run(one, key, "undelete", "web@1");
     run(other, key, "verify", "web@1");
-    run(other, key, "remove", "web@1");
+    run(other, key, "remove", "web@1", "--purge");
     run(other, key, "gc");
     assertDisk(one, key, "web@2");
     assertServerRoundTrip(other, key);

@@ -120,7 +120,7 @@ class EncryptionTest {
     runSuccessfully("compare", "secretname@1", "secretname@2");
     runSuccessfully("reindex", "secretname");
     runSuccessfully("rename", "secretname", "another");
-    runSuccessfully("remove", "another@1");
+    runSuccessfully("remove", "another@1", "--purge");
     runSuccessfully("gc");
     runSuccessfully("rebuild", "index");
     runSuccessfully("rebuild", "catalog");

@@ -79,6 +79,7 @@ class MirrorBasesTest {
 
   @Test
   void theDiskOutlastsTwoWeeksOfNightlyJobs() throws IOException {
+run(0, "config undelete.days 0");
     serve("qemu-io -f raw -c 'write -q -P 7 0 4k' \"$uri\"");
     Arrays.fill(base, 0, 4096, (byte) 7);
     Path config = Files.writeString(home.resolve("nightly.toml"), "keep-daily = 7\ngc = true\n");
@@ -111,6 +112,7 @@ class MirrorBasesTest {
   void aRemovedBaseIsReportedAndUndeletedUntilItIsFreed() {
     run(0, "backup web");
     run(0, "unprotect web@1");
+    run(0, "config undelete.days 0");
     run(0, "config gc.auto 1%");
     assertThat(run(0, "remove web@1"))
         .contains("web-vda", "intarsia undelete web@1")
@@ -122,7 +124,7 @@ class MirrorBasesTest {
     assertThat(run(0, "backup web")).contains("undeleted and protected web@1");
 
     run(0, "unprotect web@1");
-    run(0, "remove web@1");
+    run(0, "remove web@1 --purge");
     assertThat(run(0, "gc")).contains("web-vda", "move the disk");
     assertThat(run(0, "backup web")).contains("web-vda", "no longer has", "move the disk");
   }
