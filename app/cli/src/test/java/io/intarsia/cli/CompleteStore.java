@@ -154,7 +154,10 @@ public final class CompleteStore implements AutoCloseable {
   private void useOtherServices(Library library) throws IOException {
     LocalServices.of(library)
         .reportScan("", List.of(ScanOutcome.of(new ImageReference("disk", 2), true, List.of("a"))));
-    good("notify", "--webhook", "http://127.0.0.1:" + webhook.getAddress().getPort());
+    // A plain mirror could not restore these settings.
+    if (LocalServices.of(library).isEncrypted()) {
+      good("notify", "--webhook", "http://127.0.0.1:" + webhook.getAddress().getPort());
+    }
     // Their real writers need a cluster, a guest or a second store.
     String id = library.versions("disk").getLast().id();
     for (String name :

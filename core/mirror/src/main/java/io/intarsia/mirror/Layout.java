@@ -1,6 +1,8 @@
 package io.intarsia.mirror;
 
+import io.intarsia.store.FileTrait;
 import io.intarsia.store.ServicePaths;
+import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.heal.StoreParity;
 import java.util.Collection;
@@ -73,6 +75,12 @@ final class Layout {
   static boolean isMirrored(String file) {
     StoreFile kind = StoreFile.of(file);
     return kind != null && kind.isMirrored();
+  }
+
+  /** Whether a file, or the one that it is a copy of, would reveal credentials to the provider. */
+  static boolean isWithheld(String file, Store store) {
+    StoreFile kind = isService(file) ? StoreFile.of(ServicePaths.originalOf(file)) : null;
+    return kind != null && kind.is(FileTrait.SECRET) && !store.header().isEncrypted();
   }
 
   /** Caches and temporary files that a plain copy of a store has, and that would go stale. */

@@ -426,7 +426,9 @@ final class MirrorUpdate {
     Store store = workspace.store();
     List<String> deleted = new ArrayList<>();
     for (String file : unneeded) {
-      if (SmallFiles.isLost(store, file)) {
+      if (Layout.isWithheld(file, store)) {
+        deleted.add(file);
+      } else if (SmallFiles.isLost(store, file)) {
         progress.note(
             "the store has lost %s; the mirror keeps it. %s"
                 .formatted(

@@ -90,6 +90,7 @@ record Snapshot(
           files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
         }
       }
+      files.removeIf(file -> Layout.isWithheld(file, store));
       long last = files.stream().mapToLong(RecordFile::number).max().orElse(0);
       Map<String, Long> metadata = new LinkedHashMap<>();
       for (String file : files) {

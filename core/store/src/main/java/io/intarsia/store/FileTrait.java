@@ -6,6 +6,9 @@ public enum FileTrait {
   IMMUTABLE,
   /** Not mirrored. */
   LOCAL,
+  /** Holds credentials for other services, so only an encrypted store mirrors it. */
+  SECRET,
+
   /** Essential, but changed in place like a raw disk, so it has no spare copy. */
   SINGLE_COPY,
   /** Not encrypted, or encrypted by its own code. Re-encryption skips it. */

@@ -12,6 +12,7 @@ import static io.intarsia.store.FileTrait.LOCAL;
 import static io.intarsia.store.FileTrait.LOGGED_IF_POSSIBLE;
 import static io.intarsia.store.FileTrait.LOGGED_LATER;
 import static io.intarsia.store.FileTrait.PERMANENT;
+import static io.intarsia.store.FileTrait.SECRET;
 import static io.intarsia.store.FileTrait.SINGLE_COPY;
 import static io.intarsia.store.FileTrait.UNSEALED;
 
@@ -46,7 +47,7 @@ public enum StoreFile {
   TOKENS(ESSENTIAL, service("tokens"), PERMANENT),
   PUBLICATIONS(ESSENTIAL, service("publications"), DELETED_UNRECORDED),
   PUBLISHING_DISABLED(ESSENTIAL, service("publishing-disabled"), DELETED_UNRECORDED),
-  NOTIFY_SETTINGS(ESSENTIAL, service("notify"), DELETED_UNRECORDED),
+  NOTIFY_SETTINGS(ESSENTIAL, service("notify"), DELETED_UNRECORDED, SECRET),
   CLOUD_IMAGE(ESSENTIAL, service("glance/"), PERMANENT),
   /** Takes the place of the {@link #CLOUD_IMAGE} with the same name. */
   DELETED_CLOUD_IMAGE(ESSENTIAL, service("glance-deleted/"), PERMANENT),

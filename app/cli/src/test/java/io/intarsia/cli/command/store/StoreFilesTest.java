@@ -103,7 +103,7 @@ class StoreFilesTest {
         assertThat(LittleEndian.i32(bytes, 12)).as("the key epoch of " + file).isEqualTo(2);
       }
     }
-    assertThat(missing).isEqualTo(Set.of(isEncrypted ? StoreFile.LIVE_DIRECTORY : StoreFile.KEYS));
+    assertThat(missing).isEqualTo(isEncrypted ? Set.of(StoreFile.LIVE_DIRECTORY) : Set.of(StoreFile.KEYS, StoreFile.NOTIFY_SETTINGS));
   }
 
   @ParameterizedTest
@@ -336,8 +336,12 @@ class StoreFilesTest {
 
   @Test
   void noticesTheLossOfBothCopies() throws Exception {
-    loseBothCopies(PUBLICATIONS, DISABLED, "service/notify.json");
-    assertThat(assertDamaged(PUBLICATIONS, "verify", "--quick")).contains(DISABLED, "notify");
+    String[] lost =
+        isEncrypted
+            ? new String[] {PUBLICATIONS, DISABLED, "service/notify.json"}
+            : new String[] {PUBLICATIONS, DISABLED};
+    loseBothCopies(lost);
+    assertThat(assertDamaged(PUBLICATIONS, "verify", "--quick")).contains(lost);
     assertUpdateKeepsEssentialFiles();
     harm(Harm.DELETE, "settings", "settings.copy");
     assertDamaged("settings", "verify", "--quick");
