@@ -37,7 +37,7 @@ class KilledOnClusterTest {
       Cli other = Cli.at(cluster.host(store, directory.resolve("other")));
       String key = "--key-file=" + Images.random(directory.resolve("key"), 1, 64);
       one.good(key, "init", "--encrypt");
-one.good(key, "config", "undelete.days", "0");
+      one.good(key, "config", "undelete.days", "0");
       for (int at = 0; at < table.length; at += 64) {
         table[at] = (byte) (1 + random.nextInt(255));
       }

@@ -26,7 +26,7 @@ class TogetherTest {
   void concurrentCheckInsAndGcLoseNothing() throws IOException {
     Path store = directory.resolve("store");
     Stored.create(store);
-Cli.at(store).good("config", "undelete.days", "0");
+    Cli.at(store).good("config", "undelete.days", "0");
     Path tree = Images.tree(directory.resolve("tree"), SEED);
     Path one = Images.ext(directory.resolve("one"), "-t ext4", tree, "20M");
     Path two = Images.ext(directory.resolve("two"), "-t ext4 -b 1024", tree, "20M");

@@ -354,7 +354,8 @@ class RecoveryLogTest {
     cluster.run(
         "one",
         library ->
-            library.changeSettings(old -> new StoreSettings(old.options(), GcPolicy.DEFAULT).withUndeleteDays(0)));
+            library.changeSettings(
+                old -> new StoreSettings(old.options(), GcPolicy.DEFAULT).withUndeleteDays(0)));
     Path dump = server.dump(cluster.database);
     cluster.run("one", library -> library.remove(new ImageReference(GatedCluster.IMAGE, 1), false));
     cluster.run("one", GatedCluster::gc);

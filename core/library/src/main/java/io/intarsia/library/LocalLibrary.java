@@ -348,7 +348,9 @@ final class LocalLibrary implements LocalServices {
     } catch (StoreFullException full) {
       long bytes = 0;
       try {
-        bytes = workspaces.callAlone(each -> new CollectGarbage(each, Progress.none()).purgeableBytes());
+        bytes =
+            workspaces.callAlone(
+                each -> new CollectGarbage(each, Progress.none()).purgeableBytes());
       } catch (IOException e) {
         DebugLog.ignored("cannot estimate what a purge would free", e);
       }

@@ -88,8 +88,8 @@ class TwoWritersTest {
     old = directory.resolve("old");
     other = directory.resolve("other");
     try (Library library = Libraries.create(old, StoreOptions.ofChunkSize(4096))) {
-library.changeSettings(settings -> settings.withUndeleteDays(0));
-}
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
+    }
     backUp(old);
     backUp(old);
     assertThat(finish(old)).isEqualTo("done");

@@ -56,7 +56,7 @@ final class LiveModel implements AutoCloseable {
     this.home = home;
     this.random = random;
     this.library = Libraries.create(home.resolve("store"), 4096);
-library.changeSettings(settings -> settings.withUndeleteDays(0));
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
     this.images = new LiveImages(library);
     checkIn();
   }

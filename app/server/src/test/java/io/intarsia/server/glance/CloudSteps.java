@@ -283,9 +283,9 @@ final class CloudSteps {
   private void collectGarbage() throws IOException {
     story.add("gc");
     // Freeing at once shows whether anything still needs a removed version.
-var library = any(servers).library;
-library.changeSettings(settings -> settings.withUndeleteDays(0));
-library.gc(false, Progress.none());
+    var library = any(servers).library;
+    library.changeSettings(settings -> settings.withUndeleteDays(0));
+    library.gc(false, Progress.none());
     model.versions().forEach(version -> version.mayBeFreed = !version.isPresent);
   }
 

@@ -47,7 +47,7 @@ class SeveralThreadsTest {
     AtomicBoolean done = new AtomicBoolean();
     try (Library library = Libraries.create(temporary.resolve("store"), 16 << 10);
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS + 1)) {
-library.changeSettings(settings -> settings.withUndeleteDays(0));
+      library.changeSettings(settings -> settings.withUndeleteDays(0));
       Future<?> collector =
           threads.submit(() -> {
             while (!done.get()) {

@@ -188,7 +188,10 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
               workspace.permissions().requireRelease(image);
               Version version = present(catalog, image, reference);
               return version != null && isDisposable(catalog, image, version)
-                  ? List.of(VersionRecord.of(new CatalogChange.VersionRemoved(version.id(), workspace.now()), List.of(RemovedVersions.EXPIRED)))
+                  ? List.of(
+                      VersionRecord.of(
+                          new CatalogChange.VersionRemoved(version.id(), workspace.now()),
+                          List.of(RemovedVersions.EXPIRED)))
                   : List.of();
             }));
   }

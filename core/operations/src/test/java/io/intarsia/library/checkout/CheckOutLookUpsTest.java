@@ -78,7 +78,7 @@ class CheckOutLookUpsTest {
     checkOut(2);
     try (Workspace workspace = new Workspace(store)) {
       new HistoryChanges(workspace).remove(ImageReference.parse("image@1"), false);
-new RemovedVersions(workspace).purge("image", List.of(1));
+      new RemovedVersions(workspace).purge("image", List.of(1));
       long freed = new CollectGarbage(workspace, Progress.none()).run(false).freedBytes();
       assertThat(freed).as("bytes freed by gc").isPositive();
     }

@@ -139,7 +139,9 @@ public final class CheckInDiskCommand extends CheckInCommand {
                   Sizes.text(library.directory().toFile().getUsableSpace()),
                   isEmpty
                       ? "enlarge its file system, or choose another store with --store"
-                      : e instanceof StoreFullException full ? full.advice() : StoreFullException.ADVICE),
+                      : e instanceof StoreFullException full
+                          ? full.advice()
+                          : StoreFullException.ADVICE),
           e);
     }
   }

@@ -102,7 +102,7 @@ class UndeleteTest {
 
   @Test
   void longerRetentionNeitherRevivesAFreedVersionNorBlocksGc() {
-runSuccessfully("config", "undelete.days", "0");
+    runSuccessfully("config", "undelete.days", "0");
     runSuccessfully("remove", "web@1");
     runSuccessfully("gc");
     runSuccessfully("config", "undelete.days", "7");
@@ -174,7 +174,7 @@ runSuccessfully("config", "undelete.days", "0");
 
   @Test
   void survivesAGcThatCondemnsTheDataAfterItWasVerified() throws IOException {
-runSuccessfully("config", "undelete.days", "0");
+    runSuccessfully("config", "undelete.days", "0");
     runSuccessfully("remove", "web@1");
     try (LocalServices library = LocalServices.of(Libraries.open(store));
         Library other = Libraries.open(store)) {

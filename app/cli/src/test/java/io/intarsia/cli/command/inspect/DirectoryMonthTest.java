@@ -106,7 +106,7 @@ class DirectoryMonthTest {
 
   @Test
   void onlyAFullDiskFreesTheRemovedVersionsOfOtherImages() throws IOException {
-Run.good(home, "config", "undelete.days", "0");
+    Run.good(home, "config", "undelete.days", "0");
     for (String image : List.of("first", "second")) {
       Run.good(
           home, "checkin", Files.write(home.resolve(image), bytes(20 << 20)).toString(), image);

@@ -32,7 +32,7 @@ class MirroredGcTest {
   @BeforeEach
   void mirrorTwoVersions() throws IOException {
     Run.good(home, "init");
-Run.good(home, "config", "undelete.days", "0");
+    Run.good(home, "config", "undelete.days", "0");
     Run.good(home, "config", "frame.size", "64KiB");
     Run.good(home, "config", "pack.size", "256KiB");
     byte[] disk = new byte[64 * CHUNK];

@@ -66,7 +66,7 @@ class StateChangesTest {
 
   @Test
   void gcRunsAutomaticallyAboveTheThreshold() {
-Run.good(home, "config", "undelete.days", "0");
+    Run.good(home, "config", "undelete.days", "0");
     assertThat(Run.json(home, "remove", "disk@1").get("gc").isNull()).isTrue();
     Run.good(home, "config", "gc.auto", "50%");
     assertThat(Run.json(home, "remove", "disk@2").get("gc").get("freedBytes").asLong())

@@ -157,7 +157,7 @@ class RepairTest {
     assertThat(damaged("verify", "--quick")).isNotEmpty();
     assertThat(Run.json(home, "versions", "disk").get(0).get("lost").asLong()).isPositive();
     assertThat(Run.good(home, "show", "disk").text()).contains("lost");
-    Run.good(home, "remove", "disk@1");
+    Run.good(home, "remove", "disk@1", "--purge");
     Run.good(home, "gc");
     assertThat(Run.json(home, "verify").get("damaged")).isEmpty();
   }

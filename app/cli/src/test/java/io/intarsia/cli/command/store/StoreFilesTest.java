@@ -103,7 +103,11 @@ class StoreFilesTest {
         assertThat(LittleEndian.i32(bytes, 12)).as("the key epoch of " + file).isEqualTo(2);
       }
     }
-    assertThat(missing).isEqualTo(isEncrypted ? Set.of(StoreFile.LIVE_DIRECTORY) : Set.of(StoreFile.KEYS, StoreFile.NOTIFY_SETTINGS));
+    assertThat(missing)
+        .isEqualTo(
+            isEncrypted
+                ? Set.of(StoreFile.LIVE_DIRECTORY)
+                : Set.of(StoreFile.KEYS, StoreFile.NOTIFY_SETTINGS));
   }
 
   @ParameterizedTest

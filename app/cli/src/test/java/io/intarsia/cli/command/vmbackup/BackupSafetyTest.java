@@ -70,7 +70,7 @@ class BackupSafetyTest {
     "-87600, 2, false"
   })
   void gcKeepsARemovedBackupForTwoDaysOrTwoBackups(long hoursLater, int backups, boolean isKept) {
-run(host, "config undelete.days 0");
+    run(host, "config undelete.days 0");
     assumeFalse(LowSpace.isLow(home.toFile().getUsableSpace(), home.toFile().getTotalSpace()));
     backUp(host, WEB, true, "");
     assertThat(backUp(host, WEB, true, "--keep-last 1")).containsSubsequence("removed", "web@1");

@@ -79,7 +79,7 @@ class MirrorBasesTest {
 
   @Test
   void theDiskOutlastsTwoWeeksOfNightlyJobs() throws IOException {
-run(0, "config undelete.days 0");
+    run(0, "config undelete.days 0");
     serve("qemu-io -f raw -c 'write -q -P 7 0 4k' \"$uri\"");
     Arrays.fill(base, 0, 4096, (byte) 7);
     Path config = Files.writeString(home.resolve("nightly.toml"), "keep-daily = 7\ngc = true\n");
