@@ -18,6 +18,7 @@ const name = find('input', '#restore-name');
 const directory = find('input', '#restore-directory');
 const networks = find('input', '#restore-networks');
 const start = find('input', '#restore-start');
+const originalGone = find('input', '#restore-original-gone');
 const planBox = find('div', '#restore-plan');
 const confirmation = find('input', '#restore-confirm');
 const submit = find('button', '#restore-submit');
@@ -44,6 +45,7 @@ function chosenOptions(status) {
     ...networks.value.split(',').map(pair => pair.trim()).filter(Boolean).map(pair => `--network=${pair}`),
     ...(name.value ? [`--name=${name.value}`] : []),
     ...(start.checked ? [] : ['--no-start']),
+    ...(originalGone.checked ? ['--original-gone'] : []),
   ];
 }
 

@@ -87,7 +87,8 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
   private Path restore(LibraryServices library) throws IOException {
     RestoreRequest.Copies copies = new RestoreRequest.Copies(vm.file("restored"));
     RestoreRequest request =
-        new RestoreRequest(IMAGE, vm.identity().name(), null, Map.of(), copies, null, false, false);
+        new RestoreRequest(
+            IMAGE, vm.identity().name(), null, Map.of(), copies, null, false, false, false);
     Restored restored =
         new Restore(library, virsh, directories.environment(), Progress.none()).run(request);
     return ((DiskSource.File) restored.disks().values().iterator().next()).path();

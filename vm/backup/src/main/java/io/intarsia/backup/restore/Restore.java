@@ -13,6 +13,7 @@ import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.restore.host.DomainDefiner;
 import io.intarsia.backup.restore.host.HostFindings;
 import io.intarsia.backup.restore.host.Networks;
+import io.intarsia.backup.take.OtherHost;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
@@ -149,6 +150,12 @@ public record Restore(
             devices.media());
     Definition definition =
         Definition.of(domain.toString(), identity, storage, host, request.trusted());
+    String origin = machine.origin().host();
+    if (!request.isOriginalGone()
+        && !origin.isEmpty()
+        && !OtherHost.isSame(origin, virsh.run("hostname").strip())) {
+      definition = definition.disconnectedFrom(origin);
+    }
     networks.check(Xml.parse(definition.text()), findings);
     reportObstacles(findings, request.start());
     boolean autostart =

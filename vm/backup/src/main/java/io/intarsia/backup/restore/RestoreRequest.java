@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param networks new networks or bridges by the names of those that they replace
  * @param moveTo the directory to move live images to once the VM runs, or null
  * @param trusted whether the VM may use all host resources that its definition names
+ * @param isOriginalGone whether the user knows that the VM runs on no other host
  */
 public record RestoreRequest(
     String backup,
@@ -23,7 +24,8 @@ public record RestoreRequest(
     Disks disks,
     @Nullable Path moveTo,
     boolean start,
-    boolean trusted) {
+    boolean trusted,
+    boolean isOriginalGone) {
 
   public sealed interface Disks {}
 

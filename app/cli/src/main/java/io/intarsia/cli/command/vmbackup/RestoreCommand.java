@@ -93,6 +93,10 @@ public final class RestoreCommand extends LibraryCommand {
           "--trust",
           "Let the VM use all host files, devices and programs listed in its definition. Use this only for backups"
               + " that you trust, because a malicious definition can take over the host.");
+  private final Argument<Boolean> originalGone =
+      flag(
+          "--original-gone",
+          "Connect the NICs even if the backup was made on another host. Use this only if the VM no longer runs there.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done, or why it would be refused, and change nothing.");
 
@@ -125,7 +129,7 @@ public final class RestoreCommand extends LibraryCommand {
   protected void check() {
     boolean isNew = !Stream.of(copy, moveTo, definition).allMatch(Argument::isAbsent);
     refuseIf(
-        replace.get() && (isNew || !network.get().isEmpty() || trust.get()),
+        replace.get() && (isNew || !network.get().isEmpty() || trust.get() || originalGone.get()),
         "--replace cannot be combined with options for a new VM, such as --copy or --network");
     refuseIf(
         !replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get()),
@@ -215,7 +219,8 @@ public final class RestoreCommand extends LibraryCommand {
         copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get()),
         moveTo.orNull(),
         !noStart.get(),
-        trust.get());
+        trust.get(),
+        originalGone.get());
   }
 
   private Replace rollback(LibraryServices library, Virsh virsh) {

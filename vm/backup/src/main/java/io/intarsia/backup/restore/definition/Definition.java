@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,24 @@ public record Definition(
     List<String> down = Nics.rewrite(domain, host, access);
     Devices.rewrite(domain, host, access);
     return new Definition(domain.toString(), access.granted(), access.notes(), down);
+  }
+
+  /** For a VM whose original may be running on another host. It keeps its addresses. */
+  public Definition disconnectedFrom(String otherHost) throws IOException {
+    Xml domain = Xml.parse(text);
+    List<String> macs = Nics.disconnectAll(domain);
+    if (macs.isEmpty()) {
+      return this;
+    }
+    String note =
+        "the backup was made on host "
+            + otherHost
+            + ", where the original may still run; --original-gone keeps the NICs connected";
+    return new Definition(
+        domain.toString(),
+        granted,
+        Stream.concat(notes.stream(), Stream.of(note)).toList(),
+        Stream.concat(disconnectedMacs.stream(), macs.stream()).toList());
   }
 
   /**

@@ -45,14 +45,35 @@ final class Nics {
                 + mac
                 + (access.isBesideOriginal() ? "" : ", because another VM has the old address"));
         // The guest keeps its static IP addresses.
-        if (!nic.get("link", "state").equals("down")) {
-          nic.all("link").forEach(Xml::remove);
-          nic.add("link").set("state", "down");
+        if (disconnect(nic)) {
           disconnected.add(mac);
         }
       }
     }
     return disconnected;
+  }
+
+  /** Returns the MAC addresses of the NICs that were connected. */
+  static List<String> disconnectAll(Xml domain) {
+    List<String> disconnected = new ArrayList<>();
+    for (Xml nic : domain.all("devices/interface")) {
+      if (nic.first("mac") == null) {
+        nic.add("mac").set("address", newAddress(new HashSet<>()));
+      }
+      if (disconnect(nic)) {
+        disconnected.add(nic.get("mac", "address"));
+      }
+    }
+    return disconnected;
+  }
+
+  private static boolean disconnect(Xml nic) {
+    if (nic.get("link", "state").equals("down")) {
+      return false;
+    }
+    nic.all("link").forEach(Xml::remove);
+    nic.add("link").set("state", "down");
+    return true;
   }
 
   private static boolean isKept(Xml nic, HostAccess access) {

@@ -140,6 +140,14 @@ class DefinitionTest {
     assertThat(restored.notes()).anyMatch(note -> note.contains("another VM"));
   }
 
+  @Test
+  void keepsTheAddressButNoLinkIfTheOriginalMayRunElsewhere() throws IOException {
+    Definition restored = restore(domain("", NIC), EMPTY, false).disconnectedFrom("kvm1");
+    assertThat(restored.disconnectedMacs()).containsExactly(MAC);
+    assertThat(Xml.parse(restored.text()).get("devices/interface/link", "state")).isEqualTo("down");
+    assertThat(restored.notes()).anyMatch(note -> note.contains("kvm1"));
+  }
+
   /** Each names {@code /dev/null}, which stands for anything that exists on the host. */
   @ParameterizedTest
   @ValueSource(
