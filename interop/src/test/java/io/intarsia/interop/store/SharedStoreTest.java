@@ -6,7 +6,6 @@ import io.intarsia.interop.Cli;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Ntfs;
 import io.intarsia.interop.Tool;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,7 @@ class SharedStoreTest {
   @TempDir Path directory = Path.of("");
 
   @Test
-  void commandsThatWriteWarnOnce() throws IOException {
+  void warnsOnceAndRefusesASecondHost() throws Exception {
     Kernel.required();
     Path disk = Ntfs.make(directory.resolve("disk"), "-c 4096", "60M");
     Path point = Files.createDirectory(directory.resolve("point"));
@@ -35,6 +34,20 @@ class SharedStoreTest {
               "the store is on a shared file system (FUSE)", "use it from only one host at a time");
       assertThat(shared.run("gc").err()).contains("the store is on a shared file system (FUSE)");
       assertThat(shared.run("list").err()).isEmpty();
+
+      String script =
+          "import fcntl, sys; f = open(sys.argv[1]); fcntl.lockf(f, fcntl.LOCK_SH, 1); print(flush=True); sys.stdin.read()";
+      Process otherHost =
+          new ProcessBuilder("python3", "-c", script, point + "/store/locks/host").start();
+      try {
+        assertThat(otherHost.getInputStream().read()).isEqualTo('\n');
+        Cli.Outcome refused = shared.run("gc");
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.err()).contains("another host is using the store");
+      } finally {
+        otherHost.destroyForcibly().waitFor();
+      }
+      shared.good("gc");
     } finally {
       Tool.run("umount", point);
     }

@@ -4,6 +4,7 @@ import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.blob.DirectoryBlobs;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -103,7 +104,7 @@ public final class LocalCoordination implements Coordination {
   }
 
   /** Polls, because the kernel would report false deadlocks for a blocking lock. */
-  private static FileChannel lockFile(Path file) throws IOException {
+  static FileChannel lockFile(Path file) throws IOException {
     FileChannel channel = open(file);
     try {
       LockHolder holder = new LockHolder(file);
@@ -138,11 +139,17 @@ public final class LocalCoordination implements Coordination {
 
   @Override
   public Session begin() throws IOException {
-    for (; ; ) {
-      LocalSession session = LocalSession.tryBegin(root);
-      if (session != null) {
-        return session;
+    Closeable host = HostLock.acquire(root);
+    try {
+      for (; ; ) {
+        LocalSession session = LocalSession.tryBegin(root, host);
+        if (session != null) {
+          return session;
+        }
       }
+    } catch (IOException | RuntimeException e) {
+      host.close();
+      throw e;
     }
   }
 

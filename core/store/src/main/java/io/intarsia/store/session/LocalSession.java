@@ -3,6 +3,7 @@ package io.intarsia.store.session;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.store.error.StoreFullException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,9 +28,11 @@ final class LocalSession implements Session {
   private final long id;
   private final Path file;
   private final FileChannel channel;
+  private final Closeable host;
   private volatile long epoch = SessionFile.NONE_SEEN;
 
-  private LocalSession(long id, Path file, FileChannel channel) {
+  private LocalSession(long id, Path file, FileChannel channel, Closeable host) {
+    this.host = host;
     this.id = id;
     this.file = file;
     this.channel = channel;
@@ -39,8 +42,12 @@ final class LocalSession implements Session {
     return BEGINNING.contains(temporary);
   }
 
-  /** Returns null if gc deleted the file as stale before it was locked. */
-  static @Nullable LocalSession tryBegin(Path root) throws IOException {
+  /**
+   * Returns null if gc deleted the file as stale before it was locked.
+   *
+   * @param host closed with the session
+   */
+  static @Nullable LocalSession tryBegin(Path root, Closeable host) throws IOException {
     long id = LittleEndian.i64(RandomId.bytes(root.getFileSystem(), 8), 0);
     String name = SessionFile.name(id);
     Path temporary = root.resolve("tmp").resolve(name + SUFFIX);
@@ -52,7 +59,7 @@ final class LocalSession implements Session {
           FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
       DirectoryOwner.give(temporary);
       if (channel.tryLock() != null) {
-        session = new LocalSession(id, root.resolve("sessions").resolve(name), channel);
+        session = new LocalSession(id, root.resolve("sessions").resolve(name), channel, host);
         session.write(SessionFile.NONE_SEEN);
         LocalCoordination.register(session);
         Files.move(temporary, session.file, StandardCopyOption.ATOMIC_MOVE);
@@ -125,7 +132,9 @@ final class LocalSession implements Session {
 
   @Override
   public void abandon() throws IOException {
-    channel.close();
-    LocalCoordination.unregister(this);
+    try (host) {
+      channel.close();
+      LocalCoordination.unregister(this);
+    }
   }
 }
