@@ -100,6 +100,7 @@ public final class CompleteStore implements AutoCloseable {
     good("verify", "--sample", "50%");
 
     good("mirror", mirror.toString());
+    good("mirror", mirror.toString()); // the first has added a copy of its snapshot's manifest
     String pack = StoreBackend.of(store).blobs().list("packs/").getFirst();
     new SuspectPacks(StoreBackend.of(store).blobs())
         .add(Objects.requireNonNull(StoreParity.pack(pack)));

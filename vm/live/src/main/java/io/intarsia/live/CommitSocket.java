@@ -32,6 +32,9 @@ final class CommitSocket implements AutoCloseable {
   /** For layers sealed before we opened the image; followed by the version and the next layer. */
   static final String REBASE = "rebase";
 
+  /** Asks for an automatic commit; the answer has the names of the live images that it covers. */
+  static final String SNAPSHOT = "snapshot";
+
   /** The reply once the live image is backed by the new version. */
   static final String DONE = "done";
 
@@ -125,6 +128,9 @@ final class CommitSocket implements AutoCloseable {
       if (request.equals(REBASE)) {
         rebase(image, in, out);
       }
+      if (request.equals(SNAPSHOT)) {
+        snapshot(image, groups, out);
+      }
       if (!request.equals(SEAL)) {
         return;
       }
@@ -151,6 +157,15 @@ final class CommitSocket implements AutoCloseable {
       image.rebase(version, Integer.parseInt(in.readUTF()));
       out.writeUTF(DONE);
     } catch (LibraryException e) {
+      out.writeUTF(FAILED + e.getMessage());
+    }
+  }
+
+  private static void snapshot(OpenImage image, DiskGroups groups, DataOutputStream out)
+      throws IOException {
+    try {
+      out.writeUTF(String.join(" ", groups.commitWithOthers(image.live())));
+    } catch (IOException e) {
       out.writeUTF(FAILED + e.getMessage());
     }
   }

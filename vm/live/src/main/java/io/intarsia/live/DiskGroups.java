@@ -18,6 +18,7 @@ final class DiskGroups {
   private final LibraryServices library;
   private final LiveDirectory directory;
   private final Supplier<PrivateCommit> commits;
+  private final Supplier<List<OpenImage>> inUse;
   private volatile Supplier<Collection<Set<String>>> vms = List::of;
 
   /** Chooses what a version gets of a disk, while no other commit runs. */
@@ -26,10 +27,12 @@ final class DiskGroups {
     LayerStack take(LayeredDisk disk, LiveRecord live) throws IOException;
   }
 
-  DiskGroups(LibraryServices library, Supplier<PrivateCommit> commits) {
+  DiskGroups(
+      LibraryServices library, Supplier<PrivateCommit> commits, Supplier<List<OpenImage>> inUse) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
     this.commits = commits;
+    this.inUse = inUse;
   }
 
   /** See {@link LiveImages#observe}. */
@@ -83,6 +86,21 @@ final class DiskGroups {
         return disk.sealed(now.firstLayer());
       };
     }
+  }
+
+  /**
+   * Commits a disk without adding a version, at one instant with all others that are in use here,
+   * since they may belong to the same VM. Returns their names.
+   */
+  List<String> commitWithOthers(LiveRecord live) throws IOException {
+    List<LiveRecord> disks = new ArrayList<>(List.of(live));
+    for (OpenImage other : inUse.get()) {
+      if (other.live().id() != live.id() && !directory.isTemporary(other.live())) {
+        disks.add(other.live());
+      }
+    }
+    commits.get().run(disks);
+    return disks.stream().map(LiveRecord::name).toList();
   }
 
   private List<LiveRecord> withConnected(LiveRecord live) throws IOException {

@@ -72,6 +72,11 @@ final class LiveDirectory {
 
   /** Durably creates the directory of a live image before its record is written. */
   void create(long id, long virtualBytes, byte[] key) throws IOException {
+    create(id, 0, virtualBytes, key);
+  }
+
+  /** Creates an empty overlay, whose base contains the layers before {@code firstLayer}. */
+  void create(long id, int firstLayer, long virtualBytes, byte[] key) throws IOException {
     DirectoryOwner.createDirectories(root);
     Path directory = of(id);
     if (isNeeded(directory)) { // the records went back, so that the id is used again
@@ -82,7 +87,7 @@ final class LiveDirectory {
         directory,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     Path layers = Files.createDirectory(directory.resolve("layers"));
-    LayeredDisk.create(layers, virtualBytes, key);
+    LayeredDisk.create(layers, firstLayer, virtualBytes, key);
     DirectoryOwner.give(directory);
     for (Path changed : List.of(directory, root, store)) {
       DirectoryBlobs.syncDirectory(changed);

@@ -72,7 +72,7 @@ public final class LiveImages implements LiveService {
     this.reporter = new OverlayReporter(library);
     this.orphans = new Orphans(library, directory);
     this.allowance = new WriteAllowance(directory.root());
-    this.groups = new DiskGroups(library, this::newPrivateCommit);
+    this.groups = new DiskGroups(library, this::newPrivateCommit, this::inUse);
   }
 
   /**

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 
 /** A commit of a live image that another process has open, and may write to meanwhile. */
 record RemoteCommit(
@@ -64,6 +65,19 @@ record RemoteCommit(
       ask(channel, Integer.toString(nextLayer));
     } catch (EOFException e) {
       // nothing is lost
+    }
+  }
+
+  /** Asks the owner for an automatic commit, and returns the live images that it covers. */
+  static List<String> snapshot(Owner owner, String name) throws IOException {
+    try (SocketChannel channel = connect(name, owner)) {
+      return List.of(ask(channel, CommitSocket.SNAPSHOT).split(" ", -1));
+    } catch (EOFException e) {
+      throw new LibraryException(
+          owner
+              + " took no snapshot; if it has been running since before an upgrade, restart it (see"
+              + " \"Live images in mirrors\" in docs/guides/upgrading.md)",
+          e);
     }
   }
 

@@ -79,6 +79,20 @@ class OtherProcessCommitsTest {
   }
 
   @Test
+  void theProcessThatHasADiskOpenTakesItsSnapshot() throws Exception {
+    written("vm").close();
+    assertThat(other.run(store, "hold")).isEqualTo("opened");
+
+    assertThat(new LiveSnapshots(LibraryServices.of(library)).take()).isEmpty();
+    assertThat(images.find("vm").writtenBytes()).isZero();
+
+    assertThat(other.run(store, "release")).isEqualTo("closed");
+    try (WritableDisk disk = images.open("vm")) {
+      assertThat(disk.read(0, 1)).containsExactly(1);
+    }
+  }
+
+  @Test
   void aDiskIsNotCommittedWithoutTheOthersOfItsVm() throws Exception {
     images.createEmpty("data", 8192);
     LibraryServices.of(library)

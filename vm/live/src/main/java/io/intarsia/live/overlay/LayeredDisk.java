@@ -92,11 +92,17 @@ public final class LayeredDisk implements WritableDisk {
    * @param key 64 bytes, or empty for no encryption
    */
   public static void create(Path directory, long size, byte[] key) throws IOException {
+    create(directory, 0, size, key);
+  }
+
+  /** Creates an empty overlay that begins with this layer. */
+  public static void create(Path directory, int firstLayer, long size, byte[] key)
+      throws IOException {
     if (size <= 0 || size > Layer.MAX_DISK_BYTES) {
       throw new IOException(
           "invalid disk size of " + size + " bytes: the size must be 1 byte to 64 TiB");
     }
-    new LayerDirectory(directory, key).create(0, size);
+    new LayerDirectory(directory, key).create(firstLayer, size);
   }
 
   /**

@@ -21,6 +21,7 @@ import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.mirror.RestoredMirror;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.live.LiveSnapshots;
 import io.intarsia.mirror.Mirror;
 import io.intarsia.mirror.MirrorRestore;
 import io.intarsia.mirror.MirrorResult;
@@ -78,7 +79,7 @@ public final class MirrorCommand extends LibraryCommand {
         program,
         "Copy the store to object storage with rclone, or restore it.",
         "The first run needs an empty destination. Later runs upload what is new, and delete what 'intarsia gc' has"
-            + " freed. The live directory is included. An encrypted store stays encrypted. Backups and other commands can run at the same time.",
+            + " freed. Live images and the live directory are included. An encrypted store stays encrypted. Backups and other commands can run at the same time.",
         "The command refuses the mirror of another store, and a mirror that has changes which this store lacks. If"
             + " the store is damaged, the mirror keeps its intact copies, and the exit status is 3.",
         "To resume an interrupted run, start it again.");
@@ -184,6 +185,18 @@ public final class MirrorCommand extends LibraryCommand {
     }
   }
 
+  /** Returns whether the store now has the current state of its live images. */
+  private boolean snapshot(LocalServices library) {
+    try {
+      List<String> failures = new LiveSnapshots(library).take();
+      failures.forEach(each -> program.note("the mirror lacks the latest writes to " + each));
+      return failures.isEmpty();
+    } catch (IOException e) {
+      program.note("the mirror lacks the latest writes to the live images: " + e.getMessage());
+      return false;
+    }
+  }
+
   private int update(LocalServices library) throws IOException {
     boolean isComplete =
         probe.get() || !DirectoryMaintenance.exists(library) || checkpoint(library);
@@ -191,6 +204,7 @@ public final class MirrorCommand extends LibraryCommand {
       throw new LibraryException(
           "the mirror was not updated, because it could lose its copies of files in the live directory; free space on the store's disk");
     }
+    isComplete &= probe.get() || snapshot(library);
     MirrorResult result;
     try (Workspace workspace =
         new Workspace(program.stores().storeDirectory(), program.stores().keys())) {
@@ -235,6 +249,16 @@ public final class MirrorCommand extends LibraryCommand {
     }
   }
 
+  private void restoreLiveImages(LibraryServices library) {
+    try {
+      for (String name : new LiveSnapshots(library).restore()) {
+        program.hint("live/" + name + " is restored as of its last snapshot or commit");
+      }
+    } catch (IOException e) {
+      program.note("the live images were not restored: " + e.getMessage());
+    }
+  }
+
   private int verify(LibraryServices library, MirrorResult result) throws IOException {
     String name = Remote.statusName(path.get());
     VerifyResult verified = null;
@@ -244,6 +268,7 @@ public final class MirrorCommand extends LibraryCommand {
         new RestoredMirror(workspace, name).record(!result.isDamaged());
       }
       restoreDirectory(LocalServices.of(library));
+      restoreLiveImages(library);
       boolean isUsable =
           library.verify(new VerifyRequest(0, false), program.progress()).damaged().isEmpty();
       program.hint(
@@ -261,7 +286,7 @@ public final class MirrorCommand extends LibraryCommand {
         throw e;
       }
       program.note(
-          "the store was not verified (%s); run 'intarsia verify' with its key"
+          "the store was not verified (%s); run 'intarsia verify' with its key. To use its live images, restore it with the key"
               .formatted(e.getMessage()));
     }
     boolean isIncomplete = result.isDamaged();

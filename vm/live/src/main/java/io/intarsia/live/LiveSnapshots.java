@@ -1,0 +1,71 @@
+package io.intarsia.live;
+
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.live.LiveRecord;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Carries live images through a mirror, which has no overlays. An automatic commit moves the writes
+ * into the store's packs, and a restored store gets empty overlays on top of those.
+ */
+public record LiveSnapshots(LibraryServices library) {
+  /**
+   * Commits each live image that has writes, without adding a version.
+   *
+   * @return the failures, each beginning with the live image's name
+   */
+  public List<String> take() throws IOException {
+    LiveDirectory directory = new LiveDirectory(library.directory());
+    List<String> failures = new ArrayList<>();
+    if (directory.ids().isEmpty()) {
+      return failures;
+    }
+    Set<String> done = new HashSet<>();
+    try (LiveImages images = new LiveImages(library)) {
+      for (LiveRecord live : library.liveRecords().list()) {
+        try {
+          if (!done.contains(live.name())
+              && !directory.isTemporary(live)
+              && LiveDirectory.hasWrites(directory.of(live))) {
+            done.addAll(take(images, live.name()));
+          }
+        } catch (InterruptedIOException e) {
+          throw e;
+        } catch (IOException e) {
+          if (!library.liveRecords().isDiscarded(live.id())) {
+            failures.add("live/" + live.name() + ": " + e.getMessage());
+          }
+        }
+      }
+    }
+    return failures;
+  }
+
+  private static List<String> take(LiveImages images, String name) throws IOException {
+    try {
+      images.commitPrivately(List.of(name));
+      return List.of(name);
+    } catch (LiveInUseException e) {
+      return RemoteCommit.snapshot(e.owner(), name);
+    }
+  }
+
+  /** Makes the live images of a store that was just restored usable, and returns their names. */
+  public List<String> restore() throws IOException {
+    LiveDirectory directory = new LiveDirectory(library.directory());
+    List<String> names = new ArrayList<>();
+    for (LiveRecord live : library.liveRecords().list()) {
+      if (!directory.exists(live)) {
+        byte[] key = library.liveRecords().key(live);
+        directory.create(live.id(), live.firstLayer(), live.virtualBytes(), key);
+        names.add(live.name());
+      }
+    }
+    return names;
+  }
+}
