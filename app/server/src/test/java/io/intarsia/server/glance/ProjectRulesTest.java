@@ -3,17 +3,24 @@ package io.intarsia.server.glance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,6 +109,23 @@ class ProjectRulesTest {
         old -> new StoreSettings(old.options(), old.gc(), old.checksFrames(), old.heals(), 1));
     send(OWNER, "POST", "/api/images/own");
     assertThat(cloud.library.image("own").details().access()).isEmpty();
+  }
+
+  @Test
+  void onlyAnAdministratorsGrantMakesAnImagePublic() throws IOException {
+    var everybody = List.of(new AccessGrant("@everybody", AccessRight.READ));
+    Path disk = Files.write(directory.resolve("disk"), new byte[4096]);
+    try (Library team = cloud.library.forUser(new Principal("team.test", Set.of(), false));
+        Library other = cloud.library.forUser(new Principal("other.test", Set.of(), false))) {
+      team.checkIn(CheckInRequest.of(disk, "team"), Progress.none());
+      team.changeAccess("team", everybody);
+      team.checkIn(CheckInRequest.of(disk, "team"), Progress.none());
+      assertThat(other.versions("team")).hasSize(2);
+    }
+    assertThat(cloud.names("two:member", "")).doesNotContain("team");
+
+    cloud.library.changeAccess("team", everybody);
+    assertThat(cloud.names("two:member", "?visibility=public")).contains("team");
   }
 
   @Test

@@ -151,9 +151,10 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
     }
   }
 
-  /** Whether a user has granted at the sender what only {@code access.default} has given here. */
+  /** Whether an administrator copies a grant to all users that so far admits only accounts here. */
   private boolean lacksGrantToAll(ReplicatedImage wanted) throws IOException {
     return !wanted.hasOnlyDefaultAccess()
+        && workspace.permissions().principal().administrator()
         && workspace.read(catalog ->
             workspace
                 .cloud(catalog)

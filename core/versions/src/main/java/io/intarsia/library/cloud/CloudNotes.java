@@ -10,7 +10,7 @@ public final class CloudNotes {
   /** Marks a removal or a change of access. */
   public static final String BY_CLOUD = "openstack";
 
-  /** Marks a copied access list whose entry for all users comes from {@code access.default}. */
+  /** Marks a grant to all users that, like {@code access.default}, admits only accounts. */
   public static final String DEFAULT_ACCESS = "default-access";
 
   private static final String UPLOAD = "openstack-upload ";
@@ -26,7 +26,7 @@ public final class CloudNotes {
     return note.startsWith(UPLOAD);
   }
 
-  /** Whether one of a record's grants comes from {@code access.default}, and not from a user. */
+  /** Whether a grant admits all accounts, but no project, as {@code access.default} does. */
   static boolean isDefault(VersionRecord entry, AccessGrant grant) {
     return grant.subject().equals(ProjectNames.EVERYBODY)
         && (entry.change() instanceof CatalogChange.VersionAdded

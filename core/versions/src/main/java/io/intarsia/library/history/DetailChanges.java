@@ -56,7 +56,13 @@ public final class DetailChanges {
     for (AccessGrant grant : grants) {
       requireSubject(grant.subject());
     }
-    List<String> notes = isDefault ? List.of(CloudNotes.DEFAULT_ACCESS) : List.of();
+    // As in Glance, only an administrator makes an image public in the cloud.
+    boolean admitsOnlyAccounts =
+        isDefault
+            || (!permissions.principal().administrator()
+                && grants.stream()
+                    .anyMatch(each -> each.subject().equals(ImagePermissions.EVERYBODY)));
+    List<String> notes = admitsOnlyAccounts ? List.of(CloudNotes.DEFAULT_ACCESS) : List.of();
     HistoryChanges.commitRecord(
         workspace,
         catalog -> {
