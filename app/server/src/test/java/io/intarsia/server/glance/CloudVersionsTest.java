@@ -126,6 +126,32 @@ class CloudVersionsTest {
   }
 
   @Test
+  void eachImageHasItsOwnProtection() throws IOException {
+    String second = checkIn(2);
+    String current = checkIn(3);
+    set(second, "protected", true);
+    assertThat(show(current)).containsEntry("protected", false);
+    set(current, "protected", true);
+    set(first, "protected", true);
+    set(first, "protected", false);
+    assertThat(cloud.status(ADMIN, "DELETE", "images/" + current, "")).isEqualTo(403);
+    assertThat(cloud.status(ADMIN, "DELETE", "images/" + first, "")).isEqualTo(204);
+
+    set(current, "protected", false);
+    assertThat(cloud.library.image(name).locked()).isFalse();
+    assertThat(cloud.status(ADMIN, "DELETE", "images/" + second, "")).isEqualTo(403);
+  }
+
+  @Test
+  void anOldImageCannotLiftALockOnAllVersions() throws IOException {
+    checkIn(2);
+    cloud.library.lock(name, "audit", false);
+    String patch = Json.write(List.of(Map.of("op", "add", "path", "/protected", "value", false)));
+    assertThat(cloud.status(ADMIN, "PATCH", "images/" + first, patch)).isEqualTo(409);
+    assertThat(show(first)).containsEntry("protected", true);
+  }
+
+  @Test
   void aNewDefaultSucceedsItsPredecessor() throws IOException {
     String second = checkIn(2);
     assertThat(listed(USER)).containsExactly(second);

@@ -22,6 +22,7 @@ import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.workspace.Workspace;
@@ -59,7 +60,11 @@ public record CloudChanges(Workspaces workspaces, String user) {
 
   /** A change, which was saved unless the access list lacks some subjects. */
   private record Attempt(
-      GlanceImage before, GlanceImage after, @Nullable Image stored, List<AccessGrant> missing) {}
+      GlanceImage before,
+      GlanceImage after,
+      @Nullable Image stored,
+      @Nullable Version version,
+      List<AccessGrant> missing) {}
 
   /**
    * Changes an image, with the owner, lock and access list of its library image.
@@ -85,7 +90,12 @@ public record CloudChanges(Workspaces workspaces, String user) {
         if (isUpload || !before.equals(Visibility.subjects(attempt.after()))) {
           narrowAccess(stored, before, isUpload);
         }
-        applyOwnerAndLock(stored, attempt.after());
+        applyOwner(stored, attempt.after());
+        boolean isProtected = attempt.after().is("protected");
+        if (isProtected != (!isUpload && attempt.before().is("protected"))) {
+          setProtected(
+              stored, Objects.requireNonNull(attempt.version()).id().number(), isProtected);
+        }
       }
       return find(id);
     }
@@ -106,6 +116,9 @@ public record CloudChanges(Workspaces workspaces, String user) {
       if (!after.text("owner").equals(before.text("owner"))) {
         requireNothingDisclosed(cloud, stored, after);
       }
+      if (before.is("protected") && !after.is("protected")) {
+        requireOwnProtection(stored, Objects.requireNonNull(found.version()).id().number());
+      }
       Visibility.subjects(after).stream()
           .filter(subject -> !stored.details().access().containsKey(subject))
           .forEach(subject -> missing.add(new AccessGrant(subject, AccessRight.READ)));
@@ -117,7 +130,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
         cloud.start().save(after);
       }
     }
-    return new Attempt(before, after, stored, missing);
+    return new Attempt(before, after, stored, found.version(), missing);
   }
 
   /** All versions have one owner, so giving away a cleaned version would give away its original. */
@@ -133,6 +146,19 @@ public record CloudChanges(Workspaces workspaces, String user) {
                 .formatted(stored.name(), other.id().number(), stored.name(), owner));
       }
     }
+  }
+
+  /** Lifting a lock on all versions for the sake of an old one would expose the current one. */
+  private static void requireOwnProtection(Image stored, long number) throws LibraryException {
+    if (stored.locked() && !isDefault(stored, number) && !CloudImage.escapesLock(stored, number)) {
+      throw new LibraryException(
+          "all versions of '%1$s' are locked; run 'intarsia unlock %1$s' first"
+              .formatted(stored.name()));
+    }
+  }
+
+  private static boolean isDefault(Image stored, long number) {
+    return Objects.equals(stored.defaultVersion(), number);
   }
 
   /** What a user has chosen is no longer changed automatically. */
@@ -153,18 +179,35 @@ public record CloudChanges(Workspaces workspaces, String user) {
                 : Map.of());
   }
 
-  /** Gives a library image the owner and protection of an OpenStack image. */
+  /** Gives the library image of an upload the owner and protection of its OpenStack image. */
   public void applyOwnerAndLock(Image stored, GlanceImage image) throws IOException {
+    applyOwner(stored, image);
+    if (image.is("protected")) {
+      setProtected(stored, Objects.requireNonNull(stored.defaultVersion()), true);
+    }
+  }
+
+  private void applyOwner(Image stored, GlanceImage image) throws IOException {
     String owner = ProjectNames.user(image.text("owner"));
     if (!owner.equals(stored.owner())) {
       asUser(workspace -> new DetailChanges(workspace).setOwner(stored.name(), owner));
     }
-    if (image.is("protected") && !stored.locked()) {
-      asUser(workspace ->
-          new DetailChanges(workspace).lock(stored.name(), "protected in OpenStack", false));
-    } else if (!image.is("protected") && stored.locked()) {
-      asUser(workspace -> new DetailChanges(workspace).unlock(stored.name()));
-    }
+  }
+
+  /** The default version is protected by a lock, so that no edit supersedes it either. */
+  private void setProtected(Image stored, long number, boolean isProtected) throws IOException {
+    boolean usesLock = isDefault(stored, number);
+    asUser(workspace -> {
+      if (!usesLock || !isProtected) {
+        new HistoryChanges(workspace)
+            .setProtected(new ImageReference(stored.name(), (int) number), isProtected);
+      }
+      if (usesLock && isProtected && !stored.locked()) {
+        new DetailChanges(workspace).lock(stored.name(), CloudImage.LOCK_REASON, false);
+      } else if (usesLock && !isProtected && stored.locked()) {
+        new DetailChanges(workspace).unlock(stored.name());
+      }
+    });
   }
 
   /**

@@ -11,6 +11,7 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.cloud.CloudCatalog;
+import io.intarsia.library.cloud.CloudImage;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.cloud.CloudWarnings;
 import io.intarsia.library.damage.DamageMarks;
@@ -154,7 +155,7 @@ public final class HistoryChanges {
   /** Removes a version because its OpenStack image is being deleted. */
   public void removeForCloud(VersionId id) throws IOException {
     List<String> notes = List.of(CloudNotes.BY_CLOUD);
-    commitRecord(workspace, current -> VersionRecord.of(removal(current, id), notes));
+    commitRecord(workspace, current -> VersionRecord.of(removal(current, id, true), notes));
   }
 
   /** Removes all but the newest versions, and never a default version that was set. */
@@ -289,11 +290,20 @@ public final class HistoryChanges {
   }
 
   private CatalogChange removal(Catalog catalog, VersionId id) throws IOException {
+    return removal(catalog, id, false);
+  }
+
+  private CatalogChange removal(Catalog catalog, VersionId id, boolean isByCloud)
+      throws IOException {
     String name = Objects.requireNonNull(catalog.image(id.imageId())).name();
     Image image = VersionFinder.image(permissions, catalog, name);
     // Retention also applies to versions that the owner cannot read because they are deactivated.
     VersionFinder.requirePresent(image, id.number(), catalog.version(id));
-    permissions.requireRemoval(image);
+    if (isByCloud && CloudImage.escapesLock(image, id.number())) {
+      permissions.require(AccessRight.ADMIN, image);
+    } else {
+      permissions.requireRemoval(image);
+    }
     requireUnprotected(image, id.number());
     return new CatalogChange.VersionRemoved(id, workspace.now());
   }
