@@ -1,5 +1,6 @@
 package io.intarsia.server.publish;
 
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.terminal.JsonOutput;
@@ -31,6 +32,7 @@ final class VagrantSite implements Site {
   private record Entry(
       String id,
       int number,
+      boolean isReleased,
       String version,
       VagrantBox box,
       String url,
@@ -51,7 +53,7 @@ final class VagrantSite implements Site {
     } else if (file == null) {
       // Vagrant insists that the catalog has the name that the Vagrantfile uses.
       String wanted = Objects.requireNonNullElse(download.query("name"), name);
-      download.send(catalog(wanted, entries), JsonBody.TYPE);
+      download.send(catalog(wanted, offered(entries)), JsonBody.TYPE);
     } else {
       sendBox(download, image, entries, file);
     }
@@ -70,10 +72,19 @@ final class VagrantSite implements Site {
       if (box != null && label != null) {
         String url = download.url("/vagrant/" + name + "/" + version.version() + ".box");
         entries.add(
-            new Entry(id, version.version(), label, box, url, files.known(id, Kind.BOX, 0)));
+            new Entry(id, version.version(), version.status().state() == ReleaseState.RELEASED, label, box, url, files.known(id, Kind.BOX, 0)));
       }
     }
     return entries;
+  }
+
+  /**
+   * Vagrant installs the highest version, which must not be a withdrawn one or a candidate. Without
+   * any release, as in a secret link for a reviewer, the others are meant.
+   */
+  private static List<Entry> offered(List<Entry> all) {
+    List<Entry> releases = all.stream().filter(Entry::isReleased).toList();
+    return releases.isEmpty() ? all : releases;
   }
 
   private static void sendBox(Download download, ReadableImage image, List<Entry> all, String file)

@@ -106,6 +106,25 @@ class VagrantCatalogTest {
   }
 
   @Test
+  void aWithdrawnVersionIsUnpublishedAndUnlistedUntilItIsReleasedAgain() throws Exception {
+    checkIn("base", "good", "Vagrantfile");
+    publish("base");
+    checkIn("base", "bad", "Vagrantfile");
+    publish("base@2");
+    library.setDefault("base", 1);
+    assertMissing("base/2.box");
+    assertThat(library.publishing().list()).hasSize(1);
+
+    publish("base@2");
+    assertThat(get("base/2.box").statusCode()).isEqualTo(200);
+    assertThat(catalog("base").findValuesAsString("version")).containsExactly("1");
+    library.publishing().unpublish(ImageReference.parse("base@2"), null);
+
+    library.setDefault("base", 2);
+    assertThat(catalog("base").findValuesAsString("version")).containsExactly("1", "2");
+  }
+
+  @Test
   void returns404ForUnpublishedBoxesAndOtherImages() throws Exception {
     checkIn("private", "", "Vagrantfile");
     checkIn("vm", "", "domain.xml");

@@ -1,5 +1,6 @@
 package io.intarsia.library.publish;
 
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.Texts;
@@ -55,8 +56,12 @@ final class Entry {
           present.add(id.number());
       case CatalogChange.VersionRemoved(var id, _) when id.imageId() == image ->
           present.remove(id.number());
-      case CatalogChange.DefaultSet(long id, Long to, _, _, _) when id == image ->
-          pinned = to == null ? NONE : to;
+      case CatalogChange.DefaultSet(long id, Long to, _, _, var statuses) when id == image -> {
+        pinned = to == null ? NONE : to;
+        statuses.stream()
+            .filter(each -> each.status().state() == ReleaseState.WITHDRAWN)
+            .forEach(each -> withdraw(each.id().number()));
+      }
       case CatalogChange.ImageRenamed(long id, _) when id == image -> present.clear();
       case CatalogChange.OwnerChanged(long id, _) when id == image -> present.clear();
       case CatalogChange.RecordLost _ -> present.clear(); // it may have been one of the above
@@ -68,6 +73,13 @@ final class Entry {
     readable.retainAll(present);
     pinned = present.contains(pinned) ? pinned : NONE;
     return true;
+  }
+
+  private void withdraw(long number) {
+    readable.remove(number);
+    if (version == number) {
+      present.clear();
+    }
   }
 
   /** {@link #NONE} unless it follows the default version. */
