@@ -1,7 +1,7 @@
 package io.intarsia.server.publish;
 
-import io.intarsia.catalog.ReleaseState;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.formats.image.ova.VagrantBox;
@@ -72,7 +72,14 @@ final class VagrantSite implements Site {
       if (box != null && label != null) {
         String url = download.url("/vagrant/" + name + "/" + version.version() + ".box");
         entries.add(
-            new Entry(id, version.version(), version.status().state() == ReleaseState.RELEASED, label, box, url, files.known(id, Kind.BOX, 0)));
+            new Entry(
+                id,
+                version.version(),
+                version.status().state() == ReleaseState.RELEASED,
+                label,
+                box,
+                url,
+                files.known(id, Kind.BOX, 0)));
       }
     }
     return entries;

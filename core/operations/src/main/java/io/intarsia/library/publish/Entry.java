@@ -1,7 +1,7 @@
 package io.intarsia.library.publish;
 
-import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.Texts;
 import io.intarsia.library.workspace.VersionFinder;
