@@ -40,12 +40,16 @@ class StoreFormatsTest {
   private static final Set<String> VARYING =
       Set.of("exclusiveBytes", "sharedBytes", "writtenAgeSeconds");
 
-  /** A reworded message, and the writes of a live image on a host that has not reported them. */
+  /**
+   * A reworded message, the writes of a live image on a host that has not reported them, and a new
+   * default.
+   */
   private static final Set<String> INTENDED_CHANGES =
       Set.of(
           "log --json /3/detail was \"by host1; what was there is moved-host1\","
               + " and is \"by host1; the previous data is kept as moved-host1\"",
-          "live --json /1/writtenBytes was 0, and is null");
+          "live --json /1/writtenBytes was 0, and is null",
+          "config --json /undelete.days was 0, and is 7");
 
   @TempDir Path directory = Path.of("");
 

@@ -124,7 +124,7 @@ class OtherHostsTest {
         ./intarsia checkin large.raw a 2>&1 | grep "store $INTARSIA_STORE (.* free): enlarge"
         ./intarsia checkin a.raw a
         cat /dev/zero >disk/filler || true
-        ./intarsia remove a --all
+        ./intarsia remove a --all --purge
         ./intarsia gc
         test -z "$(find disk/store/packs -size +1000k)"
         """);

@@ -266,7 +266,8 @@ public final class CompleteStore implements AutoCloseable {
               shared + "/members",
               IMAGES,
               "/image/v2/metadefs/namespaces")) {
-        view.put(path, api.get(path).body());
+        // A mirror's snapshot of a live image changes how the next measurement divides the space.
+        view.put(path, api.get(path).body().replaceAll("\"(exclusive|shared)Bytes\":\\d+", ""));
       }
       for (String id : List.of(SHARED, DELETED)) {
         assertThat(api.send("POST", IMAGES, JSON, newImage(id)).statusCode())

@@ -240,7 +240,12 @@ class DatabaseTest {
       text(dead, "select id from intarsia_rows where id = 1 for share");
       text(psql, "select id from intarsia_rows where id = 2 for share");
       TransactionLimits.endAbandoned(waiting, Leases.VALID);
-      assertThat(text(dead, "select 1")).isEqualTo("1");
+      String backend = text(dead, "select pg_backend_pid()");
+      // A backend sends its reply before it starts to wait for the client.
+      String waits = "select wait_event_type = 'Client' from pg_stat_activity where pid = ";
+      while (!"t".equals(text(waiting, "select coalesce((" + waits + backend + "), false)"))) {
+        Thread.onSpinWait();
+      }
       TransactionLimits.endAbandoned(waiting, "interval '0'");
       Statements.update(
           waiting, "set lock_timeout = '20s'; delete from intarsia_rows where id = 1");

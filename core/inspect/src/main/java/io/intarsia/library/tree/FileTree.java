@@ -9,7 +9,6 @@ import io.intarsia.library.extract.TreePatch;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.StoredFileSystems;
@@ -116,11 +115,6 @@ public final class FileTree {
    */
   public TreePatch patch(Path directory, Progress progress) throws IOException {
     return ExtractFiles.patch(reader, directory, progress);
-  }
-
-  /** Reads a regular file of this or another open tree from start to end. */
-  public void visit(DirectoryEntry file, ContentBytes.Visitor visitor) throws IOException {
-    ContentBytes.visit(reader, file.content(), visitor);
   }
 
   /** The hexadecimal SHA-256 of a regular file; null if it is unknown and too slow to compute. */

@@ -16,6 +16,7 @@ import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.RecordLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -98,7 +99,7 @@ class PushTest {
       assertThat(stored.read(0, (int) stored.size())).isEqualTo(Files.readAllBytes(file));
     }
     Path record = directory.resolve("to/records/0000000000000001.rec");
-    assertThat(Files.readAllBytes(record)[8]).isEqualTo((byte) 5);
+    assertThat(Files.readAllBytes(record)[8]).isEqualTo((byte) RecordLog.TRUST_VERSION);
   }
 
   @Test
@@ -186,7 +187,9 @@ class PushTest {
     Stores.push(from, "base@1", to);
     assertThat(to.versions("base")).extracting(VersionSummary::version).containsExactly(1, 2);
     Path record = directory.resolve("to/records/0000000000000001.rec");
-    assertThat(Files.readAllBytes(record)[8]).as("older releases expect 1").isEqualTo((byte) 5);
+    assertThat(Files.readAllBytes(record)[8])
+        .as("older releases expect 1")
+        .isEqualTo((byte) RecordLog.TRUST_VERSION);
     Stores.assertStored(to, "base", disks.resolve("v2"));
   }
 

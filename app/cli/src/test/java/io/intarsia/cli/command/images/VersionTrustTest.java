@@ -301,6 +301,7 @@ class VersionTrustTest {
     deployment.start(setting);
     host("config access.default read");
     Run.good(home, "--store", home + "/own", "init");
+    Run.good(home, "--store", home + "/own", "config", "accept.decrypted", "on");
     return deployment;
   }
 

@@ -73,7 +73,7 @@ class JobStatusTest {
     assertThat(vms.findValuesAsString("stage")).containsExactly("active", "retired");
     assertThat(vms.at("/0/deleted")).isEmpty();
     assertThat(vms.at("/1/deleted").findValuesAsString("version")).containsExactly("web@1");
-    stores.start(Instant.now().plus(Duration.ofDays(3)), Long.MAX_VALUE);
+    stores.start(Instant.now().plus(Duration.ofDays(8)), Long.MAX_VALUE);
     assertThat(host.status(true).get("vms")).hasSize(1);
   }
 

@@ -1,10 +1,11 @@
 package io.intarsia.maintain.rebase.merge;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkout.DataRuns;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.tree.FileTree;
 import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.SystemCallException;
@@ -15,6 +16,8 @@ import java.util.Map;
 
 /** Applies a merge plan to a mounted system. */
 public final class MergeApplier {
+  private static final int CHUNK_BYTES = 1 << 20;
+
   private final SystemFiles theirs;
 
   /** The first path written for each hard-linked file of the new base. */
@@ -89,11 +92,7 @@ public final class MergeApplier {
     if (rewritten != null) {
       write(patch, copy.path(), entry, rewritten, progress);
     } else if (first == null) {
-      patch.write(
-          copy.path(),
-          entry,
-          entry.size(),
-          file -> theirs.tree().visit(entry, new SparseContent(file, progress)));
+      patch.write(copy.path(), entry, entry.size(), file -> copyContent(entry, file, progress));
     } else {
       patch.link(copy.path(), first);
     }
@@ -102,36 +101,32 @@ public final class MergeApplier {
   private static void write(
       SystemPatch patch, String path, DirectoryEntry attributes, byte[] content, Progress progress)
       throws IOException {
-    patch.write(
-        path, attributes, content.length, file -> new SparseContent(file, progress).bytes(content));
+    patch.write(path, attributes, content.length, file -> writeData(file, 0, content, progress));
+  }
+
+  private void copyContent(DirectoryEntry entry, ImageFile file, Progress progress)
+      throws IOException {
+    FileTree tree = theirs.tree();
+    try (ByteSource stored = tree.open(tree.root().with(entry))) {
+      for (long offset = 0; offset < stored.size(); ) {
+        long data = stored.nextData(offset);
+        progress.advance(data - offset);
+        byte[] bytes = stored.read(data, (int) Math.min(CHUNK_BYTES, stored.size() - data));
+        writeData(file, data, bytes, progress);
+        offset = data + bytes.length;
+      }
+    }
   }
 
   /** Leaves blocks of zeros as holes. */
-  private static final class SparseContent implements ContentBytes.Visitor {
-    private final ImageFile file;
-    private final Progress progress;
-    private long offset;
-
-    SparseContent(ImageFile file, Progress progress) {
-      this.file = file;
-      this.progress = progress;
-    }
-
-    @Override
-    public void bytes(byte[] bytes) throws IOException {
-      DataRuns.visit(
-          offset,
-          bytes,
-          0,
-          bytes.length,
-          (from, length) -> file.write(offset + from, bytes, from, length));
-      zeros(bytes.length);
-    }
-
-    @Override
-    public void zeros(long length) {
-      offset += length;
-      progress.advance(length);
-    }
+  private static void writeData(ImageFile file, long offset, byte[] bytes, Progress progress)
+      throws IOException {
+    DataRuns.visit(
+        offset,
+        bytes,
+        0,
+        bytes.length,
+        (from, length) -> file.write(offset + from, bytes, from, length));
+    progress.advance(bytes.length);
   }
 }
