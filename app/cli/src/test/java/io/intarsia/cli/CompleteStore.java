@@ -251,9 +251,10 @@ public final class CompleteStore implements AutoCloseable {
    */
   public Map<String, Object> view() throws Exception {
     Map<String, Object> view = new TreeMap<>();
-    for (String command : List.of("list", "user", "token", "publish", "search os-release")) {
+    for (String command : List.of("user", "token", "publish", "search os-release")) {
       view.put(command, json(command.split(" ", -1)));
     }
+    view.put("list", withoutSpace(json("list").toString()));
     view.put("checkout", Arrays.hashCode(good("checkout", "disk", "-").out()));
     try (Library library = open();
         PageVisitor api = new PageVisitor(library, Principal.ofProcess())) {
@@ -266,8 +267,7 @@ public final class CompleteStore implements AutoCloseable {
               shared + "/members",
               IMAGES,
               "/image/v2/metadefs/namespaces")) {
-        // A mirror's snapshot of a live image changes how the next measurement divides the space.
-        view.put(path, api.get(path).body().replaceAll("\"(exclusive|shared)Bytes\":\\d+", ""));
+        view.put(path, withoutSpace(api.get(path).body()));
       }
       for (String id : List.of(SHARED, DELETED)) {
         assertThat(api.send("POST", IMAGES, JSON, newImage(id)).statusCode())
@@ -292,6 +292,11 @@ public final class CompleteStore implements AutoCloseable {
       }
     }
     return view;
+  }
+
+  /** A mirror's snapshot of a live image changes how the next measurement divides the space. */
+  private static String withoutSpace(String json) {
+    return json.replaceAll("\"(exclusive|shared)Bytes\":\\d+", "");
   }
 
   Library open() throws IOException {
