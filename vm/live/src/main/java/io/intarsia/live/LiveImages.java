@@ -254,7 +254,7 @@ public final class LiveImages implements LiveService {
     }
   }
 
-  /** Lets a user that has a live image open write what it has cached, whoever asks for a commit. */
+  /** Registers an action that flushes cached writes before each commit of an open live image. */
   public void beforeEachCommit(String name, IoAction action) throws IOException {
     OpenImage image = enter(records().find(name));
     image.beforeEachCommit(action);

@@ -130,7 +130,7 @@ final class ServedNames {
     message.putLong(0);
   }
 
-  /** Lists the directory anew whenever a program starts at its beginning. */
+  /** Rereads the directory for each request at offset 0, as after {@code rewinddir}. */
   void list(Message message) throws IOException {
     long handle = message.getLong(0);
     long offset = message.getLong(8);
