@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 public non-sealed interface StoreBackend extends StoreLocation {
   /** The backend at a location that a program has passed in. */
   static StoreBackend of(StoreLocation location) {
-    return switch (location) {
-      case StoreBackend backend -> backend;
-    };
+    return (StoreBackend) location; // the only permitted subtype
   }
 
   /** A directory of this host. */

@@ -9,6 +9,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Formats an image's metadata: description, labels, permissions and lock. */
@@ -77,10 +78,9 @@ public final class ImageText {
 
   /** Formats labels as space-separated {@code key=value} pairs. */
   public static String labels(ImageDetails details) {
-    return MessageLine.printable(
-        details.labels().entrySet().stream()
-            .map(label -> label.getKey() + "=" + label.getValue())
-            .collect(Collectors.joining(" ")));
+    StringJoiner labels = new StringJoiner(" ");
+    details.labels().forEach((key, value) -> labels.add(key + "=" + value));
+    return MessageLine.printable(labels.toString());
   }
 
   /** Says who locked the image, and why. */

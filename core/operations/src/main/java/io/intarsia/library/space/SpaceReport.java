@@ -1,6 +1,5 @@
 package io.intarsia.library.space;
 
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ public record SpaceReport(List<Entry> images, boolean estimated) {
   public SpaceReport {
     images =
         images.stream()
-            .sorted(Comparator.comparingLong(entry -> -entry.space().totalBytes()))
+            .sorted((a, b) -> Long.compare(b.space().totalBytes(), a.space().totalBytes()))
             .toList();
   }
 

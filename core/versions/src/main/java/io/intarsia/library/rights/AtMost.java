@@ -23,6 +23,11 @@ public record AtMost(AccessRight right, Set<String> images, boolean mayRelease) 
     this(right, images, false);
   }
 
+  /** Unlike a record's {@code equals}, this generates no classes at start-up. */
+  boolean isLimit() {
+    return right != AccessRight.ADMIN || !images.isEmpty() || mayRelease;
+  }
+
   /** Whether the limit allows a permission on an image. The user must also hold that permission. */
   boolean allows(AccessRight needed, String image) {
     return (needed == AccessRight.READ || right == AccessRight.ADMIN) && covers(image);

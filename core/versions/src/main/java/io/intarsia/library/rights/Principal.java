@@ -29,7 +29,7 @@ public record Principal(String name, Set<String> groups, boolean administrator, 
 
   /** Whether a token restricts the user's permissions. */
   public boolean isLimited() {
-    return !atMost.equals(AtMost.ALL);
+    return atMost.isLimit();
   }
 
   /** The highest trust that a version can have if this user adds it. */

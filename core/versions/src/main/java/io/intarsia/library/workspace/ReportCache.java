@@ -6,6 +6,7 @@ import io.intarsia.library.spare.ServiceStore;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps each user's reports on the whole library until the next record is written, so that a web
@@ -16,7 +17,18 @@ public final class ReportCache {
 
   private final RecentlyUsed<Key, Entry> reports = new RecentlyUsed<>(MAX_REPORTS);
 
-  private record Key(Principal user, Object name) {}
+  private record Key(Principal user, Object name) {
+    // The generated methods would add to the start-up time of 'list'.
+    @Override
+    public int hashCode() {
+      return user.name().hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key && user.equals(key.user) && name.equals(key.name);
+    }
+  }
 
   private record Entry(List<Object> inputs, SoftReference<Object> report) {}
 
