@@ -2,17 +2,31 @@ package io.intarsia.interop.modify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.boot.network.NetworkAccess;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Tool;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImages;
+import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.agent.Call;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.backend.BackendKind;
+import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.system.OpenSystem;
+import io.intarsia.maintain.system.Systems;
 import io.intarsia.testing.Needs;
 import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -338,6 +352,29 @@ class OpenSystemTest {
         .containsPattern("User: +7 +Group: +8");
     assertThat(Tool.run("dumpe2fs", "-h", directory.resolve("out")).text())
         .containsPattern("Block count: +(40960|10240)\n");
+  }
+
+  @Test
+  void aPanicOfTheVmsKernelIsReported() throws IOException {
+    checkIn();
+    BackendOptions options =
+        new BackendOptions(
+            BackendKind.VM, NetworkAccess.of(List.of()), Map.of(), directory, _ -> {}, _ -> {});
+    try (LocalServices library = LocalServices.of(Libraries.open(cli.store()));
+        LiveImages images = new LiveImages(library);
+        TemporaryImage live = images.createTemporary("edit", ImageReference.parse("base"), null)) {
+      Systems systems = new Systems(library, images, options);
+
+      assertThatThrownBy(
+              () -> {
+                try (OpenSystem system =
+                    systems.open(live.name(), Systems.Scope.ofPart(null, null))) {
+                  ImageFiles vm = system.backend().agent().ownFiles();
+                  vm.call(Call.WRITE_SETTING, "/proc/sysrq-trigger", "c");
+                }
+              })
+          .hasMessageContainingAll("the VM has stopped", "Kernel panic");
+    }
   }
 
   @ParameterizedTest

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The end of a program's messages, for an error message. Thread-safe. */
 public final class LastLines extends OutputStream {
-  private static final int KEPT_BYTES = 4096;
+  private static final int KEPT_BYTES = 16 << 10;
   private static final int SHOWN_LINES = 15;
 
   private final StringBuilder raw = new StringBuilder();
@@ -36,8 +36,14 @@ public final class LastLines extends OutputStream {
     return lines.subList(Math.max(0, lines.size() - count), lines.size());
   }
 
-  /** Each on a new, indented line. */
+  /** Each on a new, indented line. The stack trace that follows a kernel panic is left out. */
   public String indented() {
-    return lines(SHOWN_LINES).stream().map(line -> "\n  " + line).collect(Collectors.joining());
+    List<String> all = lines(KEPT_BYTES);
+    long beforePanic = all.stream().takeWhile(line -> !line.contains("Kernel panic")).count();
+    return all.stream()
+        .limit(beforePanic + 1)
+        .skip(Math.max(0, Math.min(all.size(), beforePanic + 1) - SHOWN_LINES))
+        .map(line -> "\n  " + line)
+        .collect(Collectors.joining());
   }
 }
