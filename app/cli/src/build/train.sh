@@ -16,13 +16,14 @@ mebibyte=$((1 << 20))
 library_mebibytes=40
 [ "${AOT_TRAINING-}" != short ] || library_mebibytes=2
 first_sector=$((mebibyte / 512))
+uuid=0c5f3a52-6d1e-4b7a-9c38-2e8d41f7b690
 
 # disk NAME: creates a disk with an unrecognized boot loader partition and a second partition that holds the tree. If the tools are
 # missing, it creates a plain file with the same data.
 disk() {
   rm -f "$stage/partition"
   truncate -s $((disk_bytes - (3 << 20))) "$stage/partition"
-  mke2fs -q -t ext4 -F -d "$stage/tree" "$stage/partition" || tar -cf "$stage/partition" -C "$stage" tree
+  mke2fs -q -t ext4 -F -U "$uuid" -d "$stage/tree" "$stage/partition" || tar -cf "$stage/partition" -C "$stage" tree
   debugfs -w -R 'ea_set /etc/os-release user.training yes' "$stage/partition" || true
   truncate -s "$disk_bytes" "$stage/$1"
   printf 'label: gpt\nstart=%s, size=%s, type=21686148-6449-6E6F-744E-656564454649\nstart=%s, size=%s\n' \
@@ -32,7 +33,11 @@ disk() {
   dd if="$stage/partition" of="$stage/$1" bs=1M seek=2 conv=notrunc,sparse 2>&1
 }
 
-mkdir -p "$stage/tree/etc" "$stage/tree/usr"
+for each in boot/grub dev etc proc run sys usr; do mkdir -p "$stage/tree/$each"; done
+# An edit checks that the system still boots.
+echo "UUID=$uuid / ext4 defaults 0 1" >"$stage/tree/etc/fstab"
+sed "s/@UUID@/$uuid/" "$mocks/grub.cfg" >"$stage/tree/boot/grub/grub.cfg"
+for each in vmlinuz initrd.img; do echo "$each" >"$stage/tree/boot/$each-1"; done
 echo 'NAME=training' >"$stage/tree/etc/os-release"
 ln -s ../etc/os-release "$stage/tree/usr/os-release"
 ln "$stage/tree/etc/os-release" "$stage/tree/etc/release"
@@ -87,7 +92,8 @@ completion bash
 training-vm $stage/store live
 --store $stage/store commit live
 --store $stage/store discard live
---store $stage/store edit training -- touch etc/trained
+--store $stage/store edit training -- cp -r usr/legal usr/include etc
+--store $stage/store edit training --chroot -- missing program
 --store $stage/store stats
 --store $stage/store remove again@1
 --store $stage/store gc

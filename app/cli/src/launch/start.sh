@@ -75,7 +75,7 @@ start() {
     -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:C1MaxInlineSize=10
     -XX:MarkSweepDeadRatio=0 -XX:PretenureSizeThreshold=256k" ;;
   push | pull) tuning=-XX:PretenureSizeThreshold=256k ;;
-  nbd | node | mount | run | start | test-boot) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
+  edit | nbd | node | mount | run | start | test-boot) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
     -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;
   *) tuning= ;;
   esac

@@ -24,7 +24,7 @@ class LauncherTest {
       case SNAPSHOT -> List.of(EARLY_COMPILATION, PRETENURING);
       case TRANSFER -> List.of(PRETENURING);
       case SUPERVISOR -> List.of(CLUSTER_CACHE);
-      case DISK_SERVER, VM_SERVER -> List.of(EARLY_COMPILATION);
+      case DISK_SERVER, EDITOR, VM_SERVER -> List.of(EARLY_COMPILATION);
     };
   }
 

@@ -16,6 +16,7 @@ import static io.intarsia.command.table.CommandGroup.STORE;
 import static io.intarsia.command.table.CommandGroup.VMS;
 import static io.intarsia.command.table.CommandGroup.VM_BACKUP;
 import static io.intarsia.command.table.JvmProfile.DISK_SERVER;
+import static io.intarsia.command.table.JvmProfile.EDITOR;
 import static io.intarsia.command.table.JvmProfile.IMPORT;
 import static io.intarsia.command.table.JvmProfile.SNAPSHOT;
 import static io.intarsia.command.table.JvmProfile.STANDARD;
@@ -138,7 +139,7 @@ public enum CommandType {
   DEPLOY(DISKS, ANY_STORE, STANDARD, it -> new DeployCommand(it)),
   CACHE(DISKS, NO_MIRROR, STANDARD, it -> new CacheCommand(it)),
 
-  EDIT(MODIFY, NO_MIRROR.writing(), STANDARD),
+  EDIT(MODIFY, NO_MIRROR.writing(), EDITOR),
   PATCH(MODIFY, NO_MIRROR.writing(), STANDARD),
   REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
   OUTDATED(MODIFY, ANY_STORE, STANDARD, it -> new OutdatedCommand(it)),

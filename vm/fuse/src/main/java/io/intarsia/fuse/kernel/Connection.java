@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
  * requests over. They are platform threads, because reading the device blocks.
  */
 final class Connection {
-  private static final int THREADS = 16;
   private static final int MAX_REPORTED = 1000;
 
   private final int device;
@@ -36,7 +35,7 @@ final class Connection {
 
   void start() {
     DiskServers.started(this);
-    for (int i = 1; i <= THREADS; i++) {
+    for (int i = 1; i <= requests.threads(); i++) {
       threads.add(Thread.ofPlatform().name("fuse-" + i).daemon().start(this::serve));
     }
   }

@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 
-/** Handles the kernel's requests for a mount. Called by several threads. */
+/** Handles the kernel's requests for a mount. */
 public interface Requests extends Closeable {
 
   /** Writes the reply; false if there is none. An {@code ErrnoException} sends its errno. */
@@ -12,6 +12,14 @@ public interface Requests extends Closeable {
 
   /** The optional capabilities to request from the kernel. */
   Set<Capability> capabilities();
+
+  /**
+   * How many threads read requests. They take turns, so if requests are answered one at a time
+   * anyway, each further thread only makes the processor's caches colder.
+   */
+  default int threads() {
+    return 16;
+  }
 
   String path(long node);
 

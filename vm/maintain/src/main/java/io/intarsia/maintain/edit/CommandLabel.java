@@ -2,11 +2,9 @@ package io.intarsia.maintain.edit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
+import io.intarsia.store.crypt.Argon2id;
 import java.util.HexFormat;
 import java.util.List;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Names a command in a version's message, which every reader sees. Arguments and variables may be
@@ -15,8 +13,8 @@ import javax.crypto.spec.PBEKeySpec;
  */
 public final class CommandLabel {
   private static final byte[] SALT = "intarsia edit command".getBytes(UTF_8);
-  private static final int ITERATIONS = 210_000;
-  private static final int HASH_BITS = 32;
+  private static final Argon2id HASH = new Argon2id(19 << 10, 2, 1);
+  private static final int HASH_BYTES = 4;
 
   private CommandLabel() {}
 
@@ -38,12 +36,6 @@ public final class CommandLabel {
   }
 
   private static String hash(String text) {
-    try {
-      var input = new PBEKeySpec(text.toCharArray(), SALT, ITERATIONS, HASH_BITS);
-      var key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(input);
-      return HexFormat.of().formatHex(key.getEncoded());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JDK lacks PBKDF2", e);
-    }
+    return HexFormat.of().formatHex(HASH.derive(text.getBytes(UTF_8), SALT), 0, HASH_BYTES);
   }
 }

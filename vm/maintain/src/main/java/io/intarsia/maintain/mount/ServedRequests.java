@@ -57,6 +57,11 @@ final class ServedRequests implements Requests {
   }
 
   @Override
+  public int threads() {
+    return 1;
+  }
+
+  @Override
   public synchronized String path(long node) {
     try {
       return RawText.decode(nodes.get(node).path());
