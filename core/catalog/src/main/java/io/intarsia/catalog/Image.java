@@ -24,6 +24,11 @@ public record Image(
     @Nullable Long newestVersion,
     ImageDetails details) {
 
+  /** Whether an image of this name belongs to an internal service. */
+  public static boolean isService(String name) {
+    return name.startsWith(".");
+  }
+
   public Image with(ImageDetails other) {
     return new Image(
         id, name, owner, created, chosenDefault, locked, versionCount, newestVersion, other);

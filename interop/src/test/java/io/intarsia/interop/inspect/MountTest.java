@@ -162,7 +162,9 @@ class MountTest {
       throws IOException, InterruptedException {
     cli.good("checkin", disk, "theirs");
     cli.good("access", "theirs", "--owner", "bin");
-    cli.good("access", "theirs", "--grant", "sys:read", "--grant", "@mail:read");
+    cli.good("access", "theirs", "--grant", "sys:read", "--grant", "@mail:write");
+    cli.good("checkin", disk, "theirs", "--keep-default");
+    cli.good("checkin", disk, "draft", "--keep-default");
     String ovf =
         """
         <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1">
@@ -186,6 +188,8 @@ class MountTest {
       assertThat(readers(shared, "images/vm/1/files/attachments/vm.ovf")).isEqualTo("sys");
       assertThat(readers(shared, "images/theirs/1/disk.raw")).isEqualTo("bin sys games");
       assertThat(readers(shared, "images/theirs/1/files/p0/open")).isEqualTo("bin sys games");
+      assertThat(readers(shared, "images/theirs/2/disk.raw")).isEqualTo("bin games");
+      assertThat(readers(shared, "images/draft/1/files/p0/open")).isEmpty();
     } finally {
       cli.good("umount", shared);
       Cli.end(others);

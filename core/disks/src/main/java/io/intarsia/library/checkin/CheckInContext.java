@@ -16,7 +16,6 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
@@ -91,9 +90,8 @@ record CheckInContext(
         || !ProjectNames.isProject(target.owner())) {
       return;
     }
-    var owner = new ImagePermissions(new Principal(target.owner(), Set.of(), false));
-    if (!new ReadableVersions(owner, catalog, workspace.cloud(catalog))
-        .contains(parent.version().id())) {
+    Principal owner = new Principal(target.owner(), Set.of(), false);
+    if (!workspace.readable(catalog).forUser(owner).contains(parent.version().id())) {
       throw new LibraryException(
           "the project that owns '%s' may not download its new base; release that version and share it with the project"
               .formatted(target.name()));

@@ -1,7 +1,6 @@
 package io.intarsia.library.publish;
 
 import io.intarsia.bytes.security.MessageDigests;
-import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
@@ -9,7 +8,6 @@ import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.inspection.ShowVersion;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.service.ServiceFiles;
@@ -91,8 +89,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
   }
 
   private static ReadableVersions readable(Workspace workspace, Principal user) throws IOException {
-    Catalog catalog = workspace.catalog();
-    return new ReadableVersions(new ImagePermissions(user), catalog, workspace.cloud(catalog));
+    return workspace.readable(workspace.catalog()).forUser(user);
   }
 
   @Override

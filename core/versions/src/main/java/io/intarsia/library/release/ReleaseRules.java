@@ -12,7 +12,6 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
-import io.intarsia.library.rights.ImagePermissions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,9 +217,7 @@ public final class ReleaseRules {
   /** Null unless it is a user's image that has a version. */
   private @Nullable Image image(long id) throws IOException {
     Image image = catalog.image(id);
-    return image == null
-            || image.versionCount() == 0
-            || ImagePermissions.isServiceImage(image.name())
+    return image == null || image.versionCount() == 0 || Image.isService(image.name())
         ? null
         : image;
   }

@@ -42,6 +42,18 @@ public final class ReleaseStates {
     return VersionStatus.of(state, "").with(recorded);
   }
 
+  /** Whether a version, which may have been removed, is or was a candidate or rejected. */
+  public boolean wasNeverReleased(Image image, long number) throws IOException {
+    VersionId id = new VersionId(image.id(), number);
+    VersionStatus.Decision decision = catalog.status(id).decision();
+    if (decision != null) {
+      return decision.state().wasNeverReleased();
+    }
+    Long current = image.defaultVersion();
+    Version version = current == null || number <= current ? null : catalog.version(id);
+    return version != null && isPassedOver(image, version) && wasNeverDefault(version);
+  }
+
   /** Whether a version is newer than the default. After a merge, its number alone does not tell. */
   boolean isPassedOver(Image image, Version version) throws IOException {
     Long number = image.defaultVersion();

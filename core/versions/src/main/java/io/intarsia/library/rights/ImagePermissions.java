@@ -36,7 +36,12 @@ public record ImagePermissions(Principal principal) {
 
   /** Whether the user may see who else has access. The members of an OpenStack image may not. */
   public boolean seesAllGrants(Image image) {
-    return !isProjectUser() || isGranted(AccessRight.WRITE, image.owner(), image.details());
+    return !isProjectUser() || isWriter(image);
+  }
+
+  /** Whether the user's account may write to an image, whatever their token allows. */
+  boolean isWriter(Image image) {
+    return isGranted(AccessRight.WRITE, image.owner(), image.details());
   }
 
   /** Whether the user comes from Keystone and is not an administrator. */
@@ -76,7 +81,7 @@ public record ImagePermissions(Principal principal) {
    * it.
    */
   public static boolean isServiceImage(String image) {
-    return image.startsWith(".");
+    return Image.isService(image);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.release.UnreleasedIndex;
 import java.io.IOException;
 import java.util.Objects;
 
@@ -76,7 +77,8 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
         };
     Image image = cloud.catalog().image(id);
     if (image != null
-        && new ReadableVersions(permissions, cloud.catalog(), cloud).excludes(image)) {
+        && new ReadableVersions(permissions, cloud.catalog(), cloud, new UnreleasedIndex())
+            .excludes(image)) {
       throw reserved("change an image that is not shared with their project");
     }
   }

@@ -9,6 +9,7 @@ import io.intarsia.catalog.LiveEntry;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.cloud.CloudCatalog;
+import io.intarsia.library.release.UnreleasedIndex;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,18 +18,60 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which versions a user may read: both the image's access list and the version's OpenStack
- * record must allow it. Any other version appears not to exist. An instance serves one operation.
+ * Decides which versions a user may read: the image's access list, the version's OpenStack record
+ * and its {@linkplain UnreleasedVersions state} must all allow it. Any other version appears not to
+ * exist. An instance serves one operation.
  */
-public record ReadableVersions(ImagePermissions permissions, Catalog catalog, CloudCatalog cloud) {
+public final class ReadableVersions {
+  private final ImagePermissions permissions;
+  private final Catalog catalog;
+  private final CloudCatalog cloud;
+  private final UnreleasedIndex index;
+  private final UnreleasedVersions unreleased;
+
+  public ReadableVersions(
+      ImagePermissions permissions, Catalog catalog, CloudCatalog cloud, UnreleasedIndex index) {
+    this.permissions = permissions;
+    this.catalog = catalog;
+    this.cloud = cloud;
+    this.index = index;
+    this.unreleased = new UnreleasedVersions(permissions, catalog, index);
+  }
+
+  public ReadableVersions forUser(Principal user) {
+    return new ReadableVersions(new ImagePermissions(user), catalog, cloud, index);
+  }
+
+  public ImagePermissions permissions() {
+    return permissions;
+  }
+
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  public CloudCatalog cloud() {
+    return cloud;
+  }
+
   /** Whether the user may read a version, which may have been removed. */
   public boolean contains(Image image, long number) throws IOException {
     Principal user = permissions.principal();
     return permissions.maySee(image)
-        && (user.administrator() || cloud.allowsReading(user.name(), user.groups(), image, number));
+        && (user.administrator()
+            || (cloud.allowsReading(user.name(), user.groups(), image, number)
+                && !hidesUnreleased(image, number)));
+  }
+
+  /** A project gets what the cloud offers, which includes an upload to a pinned image. */
+  private boolean hidesUnreleased(Image image, long number) throws IOException {
+    return number > 0
+        && !(permissions.isProjectUser() && cloud.exists())
+        && unreleased.hides(image, number);
   }
 
   public boolean contains(VersionId version) throws IOException {
@@ -87,13 +130,20 @@ public record ReadableVersions(ImagePermissions permissions, Catalog catalog, Cl
 
   /** Up to {@code limit} readable versions that are not removed, newest first. */
   public List<Version> newest(Image image, int limit) throws IOException {
-    return containsAll(image)
-        ? catalog.newestVersions(image.id(), limit)
+    return isUnaffectedByCloud(image)
+        ? newest(image, limit, unreleased.hidden(image))
         : of(image, false).reversed().stream().limit(limit).toList();
   }
 
+  private List<Version> newest(Image image, int limit, Set<Long> hidden) throws IOException {
+    return catalog.newestVersions(image.id(), (long) limit + hidden.size()).stream()
+        .filter(each -> !hidden.contains(each.id().number()))
+        .limit(limit)
+        .toList();
+  }
+
   /** Avoids reading an image's history where OpenStack cannot hide any of it. */
-  private boolean containsAll(Image image) throws IOException {
+  private boolean isUnaffectedByCloud(Image image) throws IOException {
     return permissions.maySee(image)
         && (permissions.principal().administrator() || !cloud.exists());
   }
@@ -103,34 +153,45 @@ public record ReadableVersions(ImagePermissions permissions, Catalog catalog, Cl
    * display: changes must be based on the catalog's entry.
    */
   public @Nullable Image view(Image image) throws IOException {
-    if (containsAll(image)) {
+    if (!isUnaffectedByCloud(image)) {
+      List<Long> numbers = of(image, false).stream().map(each -> each.id().number()).toList();
+      return numbers.isEmpty()
+          ? null
+          : view(image, numbers.size(), numbers.getLast(), numbers::contains);
+    }
+    Set<Long> hidden = unreleased.hidden(image);
+    if (hidden.isEmpty()) {
       return image.versionCount() == 0 ? null : image;
     }
-    List<Long> numbers = of(image, false).stream().map(each -> each.id().number()).toList();
-    if (numbers.isEmpty()) {
-      return null;
-    }
+    List<Version> newest = newest(image, 1, hidden);
+    long count = Math.max(1, image.versionCount() - hidden.size()); // the entry may be older
+    return newest.isEmpty()
+        ? null
+        : view(image, count, newest.getFirst().id().number(), each -> !hidden.contains(each));
+  }
+
+  private Image view(Image image, long count, long newest, Predicate<Long> isReadable) {
     Long chosen = image.chosenDefault();
     return new Image(
         image.id(),
         image.name(),
         image.owner(),
         image.created(),
-        chosen != null && numbers.contains(chosen) ? chosen : null,
+        chosen != null && isReadable.test(chosen) ? chosen : null,
         image.locked(),
-        numbers.size(),
-        numbers.getLast(),
-        details(image, numbers));
+        count,
+        newest,
+        details(image, isReadable));
   }
 
-  private ImageDetails details(Image image, List<Long> numbers) {
+  private ImageDetails details(Image image, Predicate<Long> isReadable) {
     ImageDetails all = image.details();
     Map<String, AccessRight> access = new HashMap<>(all.access());
     if (!permissions.seesAllGrants(image)) {
       access.keySet().removeIf(subject -> !permissions.appliesToUser(subject));
     }
-    Set<Long> protectedVersions = new HashSet<>(numbers);
-    protectedVersions.retainAll(all.protectedVersions());
+    Set<Long> protectedVersions = new HashSet<>(all.protectedVersions());
+    protectedVersions.removeIf(isReadable.negate());
     return new ImageDetails(access, all.description(), all.labels(), all.lock(), protectedVersions);
   }
 
@@ -147,8 +208,9 @@ public record ReadableVersions(ImagePermissions permissions, Catalog catalog, Cl
   }
 
   /**
-   * The entries of an access list that hold for every version of the image. Use these wherever the
-   * list is enforced without the OpenStack records, as by the kernel or by another store.
+   * The entries of an access list that OpenStack limits for no version of the image. Use these
+   * wherever the list is enforced without the OpenStack records, as by the kernel or by another
+   * store.
    */
   public Map<String, AccessRight> grantsForAllVersions(Image image) throws IOException {
     Map<String, AccessRight> grants = new HashMap<>(image.details().access());

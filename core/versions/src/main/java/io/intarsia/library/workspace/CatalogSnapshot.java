@@ -7,6 +7,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.release.UnreleasedIndex;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ public record CatalogSnapshot(
   static final class Cache {
     final RecentlyUsed<Long, VersionRecord> records =
         new RecentlyUsed<>(30_000, each -> 1L + each.notes().size() + each.dropped().size());
+    final UnreleasedIndex unreleased = new UnreleasedIndex();
     private SoftReference<CatalogSnapshot> latest = new SoftReference<>(null);
     private Object latestStamp = "";
 

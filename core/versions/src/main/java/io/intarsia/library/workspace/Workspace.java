@@ -121,7 +121,7 @@ public final class Workspace implements AutoCloseable {
 
   /** The versions that the user may read, for one operation on this catalog. */
   public ReadableVersions readable(Catalog current) throws IOException {
-    return new ReadableVersions(permissions, current, cloud(current));
+    return new ReadableVersions(permissions, current, cloud(current), cache.unreleased);
   }
 
   /** The store's keys, unlocked on first use; empty if the store is not encrypted. */

@@ -13,6 +13,7 @@ import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.CloudFiles;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.release.UnreleasedIndex;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
@@ -74,7 +75,8 @@ class OutdatedImagesTest {
           new CloudCatalog(
               new CloudFiles(new ServiceStore(new MemoryBlobs(), ServiceStore.Copies.NONE), false),
               catalog,
-              _ -> false));
+              _ -> false),
+          new UnreleasedIndex());
 
   private VersionId add(long image, @Nullable VersionId parent, boolean isDefault) {
     Image old = images.get(image);

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.library;
 
+import io.intarsia.catalog.AccessRight;
 import io.intarsia.fuse.node.ChangingDirectory;
 import io.intarsia.fuse.node.ChangingDirectory.EntryKey;
 import io.intarsia.fuse.node.ChangingDirectory.NodeFactory;
@@ -21,6 +22,7 @@ import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,9 @@ public final class LibraryFolder {
 
   private final Map<Rights, Access> known = new ConcurrentHashMap<>();
   private final Map<String, Access> images = new ConcurrentHashMap<>();
+
+  /** The access to each image's candidates and rejected versions. */
+  private final Map<String, Access> unreleased = new ConcurrentHashMap<>();
 
   /** The owner and the readers of an image, according to the library. */
   private record Rights(String owner, Set<String> subjects) {}
@@ -105,7 +110,9 @@ public final class LibraryFolder {
     Map<String, Set<String>> readers = trees.readers();
     for (ImageSummary image : all) {
       String name = image.name();
-      images.put(name, access(image.owner(), readers.getOrDefault(name, Set.of())));
+      Set<String> subjects = readers.getOrDefault(name, Set.of());
+      images.put(name, access(image.owner(), subjects));
+      unreleased.put(name, access(image.owner(), writers(image, subjects)).closed());
       NodeContext context =
           top.child("images")
               .child(name)
@@ -121,6 +128,13 @@ public final class LibraryFolder {
     return entries;
   }
 
+  private static Set<String> writers(ImageSummary image, Set<String> readers) {
+    Set<String> writers = new HashSet<>(readers);
+    Map<String, AccessRight> grants = image.details().access();
+    writers.removeIf(each -> grants.getOrDefault(each, AccessRight.READ) == AccessRight.READ);
+    return writers;
+  }
+
   private Map<EntryKey, NodeFactory> versions(NodeContext image, String name) throws IOException {
     Map<EntryKey, NodeFactory> entries = new LinkedHashMap<>();
     List<VersionSummary> versions;
@@ -131,9 +145,15 @@ public final class LibraryFolder {
     }
     for (VersionSummary version : versions) {
       String number = Integer.toString(version.version());
-      NodeContext context = image.child(number).at(version.created());
+      boolean isHeld = version.status().state().wasNeverReleased();
+      Map<String, Access> access = isHeld ? unreleased : images;
+      NodeContext context =
+          image
+              .child(number)
+              .with(() -> Objects.requireNonNull(access.get(name)))
+              .at(version.created());
       entries.put(
-          new EntryKey(number, version.id()),
+          new EntryKey(number, List.of(version.id(), isHeld)),
           () -> new FolderNode(context, () -> version(context, name, version.version())));
     }
     return entries;

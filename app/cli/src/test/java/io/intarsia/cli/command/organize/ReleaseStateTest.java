@@ -10,11 +10,14 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.cli.Deployment;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
@@ -22,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -232,8 +236,19 @@ class ReleaseStateTest {
           });
     }
     assertThat(states("")).endsWith("released* withdrawn candidate");
+    run("access web --grant anna.test:read");
+    assertThat(readable()).contains(3, 4).doesNotContain(5);
     run("remove web@3");
     assertThat(states("")).isEqualTo("released* candidate withdrawn candidate");
+    assertThat(readable()).containsExactly(1, 4);
+  }
+
+  private List<Integer> readable() throws IOException {
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        Library reader =
+            LocalServices.of(library).forUser(new Principal("anna.test", Set.of(), false))) {
+      return reader.versions("web").stream().map(VersionSummary::version).toList();
+    }
   }
 
   private static CatalogChange next(CatalogChange.VersionAdded first, int number) {

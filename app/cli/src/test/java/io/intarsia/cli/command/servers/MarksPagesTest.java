@@ -178,6 +178,10 @@ class MarksPagesTest {
       assertThat(marks(anna, "/images"))
           .noneMatch(mark -> mark.contains("outdated"))
           .anyMatch(mark -> mark.endsWith("not patched"));
+      for (String page : List.of("/", "/images", "/images/web", "/provenance/web/1")) {
+        assertThat(anna.text(page)).as(page).doesNotContain("web@2", "update rejected", "nginx");
+      }
+      run("access web --grant anna.test:write");
       for (String page :
           List.of("/", "/images", "/images/web", "/images/web/2", "/provenance/web/1")) {
         assertThat(anna.text(page))

@@ -260,7 +260,7 @@ class OperationRightsTest {
           String script =
               "system damaged 1; truncate -s 512 damaged/var/lib/dpkg/status; ext4 damaged";
           DiskScript.run(home, script);
-          administrator.checkIn(request(home.resolve("damaged.fs"), "secret"), NO_PROGRESS);
+          newVersion(home.resolve("damaged.fs"));
           return user.library.coverage().ofPackages(null, true);
         });
     addListingRule(
@@ -268,8 +268,7 @@ class OperationRightsTest {
         user -> {
           byte[] luks = newBlock();
           System.arraycopy(HexFormat.of().parseHex("4c554b53babe"), 0, luks, 0, 6);
-          administrator.checkIn(
-              request(Files.write(home.resolve("luks"), luks), "secret"), NO_PROGRESS);
+          newVersion(Files.write(home.resolve("luks"), luks));
           return user.library.coverage().ofImages(null, true);
         });
     addRule(
@@ -1163,7 +1162,16 @@ class OperationRightsTest {
   }
 
   private int newVersion() throws IOException {
-    return administrator.checkIn(request(newFile(), "secret"), NO_PROGRESS).version();
+    return newVersion(newFile());
+  }
+
+  /** Leaves the default as it is. Unlike a candidate, a withdrawn version is visible to readers. */
+  private int newVersion(Path file) throws IOException {
+    int current = administrator.image("secret").defaultVersion();
+    int version = administrator.checkIn(request(file, "secret"), NO_PROGRESS).version();
+    administrator.setDefault("secret", version);
+    administrator.setDefault("secret", current);
+    return version;
   }
 
   private String id() throws IOException {
