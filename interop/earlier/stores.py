@@ -184,18 +184,40 @@ class Store:
                 file.write_bytes(fetch(f'{endpoint}/images/{key}').read())
         self.dump = dump
 
-    def upload_to_openstack(self):
-        """Creates the image 'cloud' through the Image API."""
+    @contextmanager
+    def serving(self):
+        """Runs a server with a cloud, and yields its URL."""
         keystone = ThreadingHTTPServer(('127.0.0.1', 0), Keystone)
         Thread(target=keystone.serve_forever, daemon=True).start()
-        port, image = free_port(), '11111111-2222-4333-8444-555555555555'
-        properties = {'id': image, 'name': 'cloud', 'disk_format': 'raw', 'container_format': 'bare', 'hw_disk_bus': 'scsi'}
+        port = free_port()
         with self.running(f'serve --listen 127.0.0.1:{port} --keystone http://127.0.0.1:{keystone.server_port}'):
+            yield f'http://127.0.0.1:{port}'
+        keystone.shutdown()
+
+    def publish_deleted_data(self):
+        """Publishes a disk with a deleted file. archive/served.json gets the SHA-256 of each path that the server offers for it."""
+        shell('''set -e; cp -r tree keyed && seq -f DELETED-KEY-%g 100 >keyed/key
+            mke2fs -q -t ext4 -O ^has_journal -d keyed deleted.raw 2M && debugfs -w -R 'rm key' deleted.raw''')
+        self('init', 'checkin deleted.raw web', 'checkin deleted.raw linked', 'checkin deleted.raw private', 'publish web')
+        link = json.loads(self('publish linked --secret --json'))['url'].split('/', 3)[3]
+        with self.serving() as server:
+            def get(path):
+                return fetch(Request(f'{server}/{path}', headers={'X-Auth-Token': 'token'})).read()
+            image = json.loads(get('image/v2/images?name=web'))['images'][0]['id']
+            paths = [link, f'image/v2/images/{image}/file', 'files/private/1/private-1.raw']
+            paths += [f'files/web/1/{name}' for name in ('web-1.raw', 'web-1.qcow2', 'SHA256SUMS')]
+            Path('archive/served.json').write_text(json.dumps({'/' + path: sha256(get(path)) for path in paths}, indent=1))
+        self.expect_versions('web', 1)
+
+    def upload_to_openstack(self):
+        """Creates the image 'cloud' through the Image API."""
+        image = '11111111-2222-4333-8444-555555555555'
+        properties = {'id': image, 'name': 'cloud', 'disk_format': 'raw', 'container_format': 'bare', 'hw_disk_bus': 'scsi'}
+        with self.serving() as server:
             for method, path, kind, body in (('POST', '', 'json', json.dumps(properties).encode()),
                                              ('PUT', f'/{image}/file', 'octet-stream', Path('first.raw').read_bytes())):
                 headers = {'X-Auth-Token': 'token', 'Content-Type': 'application/' + kind}
-                fetch(Request(f'http://127.0.0.1:{port}/image/v2/images{path}', body, headers, method=method)).read()
-        keystone.shutdown()
+                fetch(Request(f'{server}/image/v2/images{path}', body, headers, method=method)).read()
         return 'cloud-11111111'
 
 
@@ -364,6 +386,13 @@ def states(store):
     store.expect_versions(image, 1)
     store.expect_versions('app', 1)
     store.expect('log --json')
+
+
+@fixture('13-published', 'ad445ae00')
+def exact_links(store):
+    store.publish_deleted_data()
+    store('checkin deleted.raw web', 'checkin deleted.raw web --keep-default')  # the list of publications has not seen these
+    store.expect('publish --json')
 
 
 @fixture('14', 'ad445ae00')

@@ -59,7 +59,10 @@ def patch_family(guide: Transcript) -> None:
     guide.paths[APP] = 'app-' + subprocess.check_output('openstack image list --hidden --name app -f value -c ID'.split(), text=True)[:8]
     # The snapshot has the updated package, and has kept the change that its VM made.
     shell('openstack console log show vm2 >console; grep "demo 2 is installed" console; grep "The disk is used" console')
-    shell('intarsia checkout debian-4c6d883f patched.raw; qemu-img compare -f raw -F raw patched.raw "$CLOUD_ROOT"/srv/volumes/*/volume-*')
+    # The cloud serves zeros in free blocks.
+    shell('intarsia checkout debian-4c6d883f exact.raw; intarsia --store dropped init')
+    shell('intarsia --store dropped checkin exact.raw patched --free-space drop; intarsia --store dropped checkout patched patched.raw')
+    shell('qemu-img compare -f raw -F raw patched.raw "$CLOUD_ROOT"/srv/volumes/*/volume-*')
     # The client verifies the hash.
     shell(f'{AS_MEMBER} openstack image save --file patched.qcow2 debian; qemu-img compare -f raw -F qcow2 patched.raw patched.qcow2')
 

@@ -49,7 +49,7 @@
 @if(head.mayPublish() && !disabled && (job == null || job.job().isFinished()))
 <h2>Publish version ${head.version()}</h2>
 <form class="fields" method="post" action="${head.of("publish").toString()}">
-<p>A published disk reveals everything on it, including keys and deleted files.@if(details.file() != null) The original file is published too, and may hold more than the disk.@endif</p>
+<p>A published disk reveals all its files, including keys.@if(details.file() != null) Unless it contains deleted data, the original file is published too, and may hold more than the disk.@endif</p>
 <label>Who can download <select name="days"><option value="public">Anyone</option><option value="1">Secret link for 1 day</option><option value="7" selected>Secret link for 7 days</option><option value="30">Secret link for 30 days</option><option value="0">Secret link that never expires</option></select></label>
 @if(details.summary().isDefault())<label class="check"><input type="checkbox" name="follow" value="1"> Include all later default versions</label>@endif
 @if(details.disks().getFirst().target() != null)<label class="check"><input type="checkbox" name="backups" value="1" required> This is a VM backup. I understand that it may hold passwords, keys and personal data.</label>@endif

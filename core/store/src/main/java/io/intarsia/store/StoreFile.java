@@ -47,6 +47,7 @@ public enum StoreFile {
   TOKENS(ESSENTIAL, service("tokens"), PERMANENT),
   PUBLICATIONS(ESSENTIAL, service("publications"), DELETED_UNRECORDED),
   PUBLISHING_DISABLED(ESSENTIAL, service("publishing-disabled"), DELETED_UNRECORDED),
+  ZEROED_RANGES(ESSENTIAL, service("zeroed/"), PERMANENT),
   NOTIFY_SETTINGS(ESSENTIAL, service("notify"), DELETED_UNRECORDED, SECRET),
   CLOUD_IMAGE(ESSENTIAL, service("glance/"), PERMANENT),
   /** Takes the place of the {@link #CLOUD_IMAGE} with the same name. */

@@ -76,7 +76,7 @@ record FoundImage(GlanceImage image, @Nullable Image stored, @Nullable Version d
     return HexFormat.of().formatHex(requireData().manifest());
   }
 
-  private Version requireData() throws GlanceException {
+  Version requireData() throws GlanceException {
     if (data == null) {
       throw GlanceException.missing("image " + image.id() + " has no data");
     }

@@ -11,6 +11,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.stable.StableFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The images of the Image API, and their data. Thread-safe. */
@@ -64,7 +65,7 @@ final class ImageCatalogue implements AutoCloseable {
   /** Opens an image's bytes, without checking permissions. */
   ByteSource open(FoundImage found) throws IOException {
     String version = found.versionId();
-    GlanceImage.Data data = found.image().data();
+    GlanceImage.Data data = Objects.requireNonNull(found.image().data());
     if (data == GlanceImage.Data.FILE) {
       return library.stableFiles().open(version, StableFiles.Kind.ORIGINAL, 0);
     }
@@ -74,12 +75,9 @@ final class ImageCatalogue implements AutoCloseable {
           "%s has %d disks and cannot be downloaded as one file: use 'intarsia checkout'"
               .formatted(found.version(), disks));
     }
-    return library
-        .stableFiles()
-        .open(
-            version,
-            data == GlanceImage.Data.RAW ? StableFiles.Kind.RAW : StableFiles.Kind.QCOW2,
-            0);
+    StableFiles exact = library.stableFiles();
+    StableFiles files = data.isZeroed() ? exact.zeroing(found.requireData(), false) : exact;
+    return files.open(version, data.isRaw() ? StableFiles.Kind.RAW : StableFiles.Kind.QCOW2, 0);
   }
 
   /** Makes retention spare the image's version. */

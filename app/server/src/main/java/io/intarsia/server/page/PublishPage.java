@@ -84,9 +84,15 @@ final class PublishPage {
   private static @Nullable Published open(Visit visit, ImageHeader head, List<Publication> all)
       throws IOException {
     VersionDownloads files = VersionDownloads.of(visit.library(), head);
+    var publishing = visit.library().publishing();
+    var image = publishing.find(head.image().name(), null).orElse(null);
     for (Publication each : all) {
-      if (files != null && each.link() == null && each.versions().contains(head.version())) {
-        return files.published(visit.library(), each, each.image());
+      if (files != null
+          && image != null
+          && each.link() == null
+          && each.versions().contains(head.version())) {
+        return VersionDownloads.of(publishing.files(image, head.version()), files.details())
+            .published(each, each.image());
       }
     }
     return null;

@@ -16,25 +16,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a version. {@code original} is the suffix of the kept file's name. */
-public record VersionDownloads(VersionDetails details, @Nullable String original, boolean isBox) {
+public record VersionDownloads(
+    StableFiles files, VersionDetails details, @Nullable String original, boolean isBox) {
   public static final String UNKNOWN_CHECKSUM = "CHECKSUM";
 
   /** Null if the version is unreadable, which must not break the pages around it. */
   static @Nullable VersionDownloads of(LocalServices library, ImageHeader head) throws IOException {
     try {
-      return of(library, library.show(new ImageReference(head.image().name(), head.version())));
+      return of(
+          library.stableFiles(),
+          library.show(new ImageReference(head.image().name(), head.version())));
     } catch (StoreException | ClusterException e) {
       return null;
     }
   }
 
-  public static VersionDownloads of(LocalServices library, VersionDetails details)
-      throws IOException {
-    StableFiles files = library.stableFiles();
-    String id = details.summary().id();
-    var kept = details.file();
-    String original = kept == null ? null : OriginalFile.suffix(files, id, kept.format());
-    return new VersionDownloads(details, original, files.box(id) != null);
+  public static VersionDownloads of(StableFiles files, VersionDetails details) throws IOException {
+    boolean isBox = files.box(details.summary().id()) != null;
+    return new VersionDownloads(files, details, OriginalFile.suffix(files, details), isBox);
   }
 
   /**
@@ -43,12 +42,10 @@ public record VersionDownloads(VersionDetails details, @Nullable String original
    *
    * @param name the image name, or the secret
    */
-  public Published published(LocalServices library, Publication publication, String name)
-      throws IOException {
+  public Published published(Publication publication, String name) throws IOException {
     List<String> sums = new ArrayList<>();
     for (int disk = 0; disk < details.disks().size(); disk++) {
-      var digest =
-          library.stableFiles().known(details.summary().id(), StableFiles.Kind.QCOW2, disk);
+      var digest = files.known(details.summary().id(), StableFiles.Kind.QCOW2, disk);
       sums.add(digest == null ? UNKNOWN_CHECKSUM : digest.sha256());
     }
     return new Published(

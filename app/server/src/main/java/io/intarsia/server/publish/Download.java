@@ -8,6 +8,7 @@ import io.intarsia.library.publish.LocalPublications;
 import io.intarsia.library.publish.ModificationTimes;
 import io.intarsia.library.publish.ReadableImage;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.stable.StableFiles;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.user.Secrets;
 import io.intarsia.server.api.ByteResponse;
@@ -37,6 +38,11 @@ record Download(
   /** The access check. Returns null for whatever is missing, unpublished, expired or revoked. */
   @Nullable ReadableImage find(String nameOrSecret) throws IOException {
     return publications().find(nameOrSecret, user).orElse(null);
+  }
+
+  /** The only source of a version's bytes and checksums. */
+  StableFiles files(ReadableImage image, int version) throws IOException {
+    return publications().files(image, version);
   }
 
   LocalPublications publications() {

@@ -65,9 +65,9 @@ final class FileSite implements Site {
     String stem = image.name() + "-" + download.path().get(1);
     String name = download.path().get(2);
     Map<String, File> files = files(stem, version);
-    StableFiles stable = download.library().stableFiles();
+    StableFiles stable = download.files(image, number);
     var kept = version.file();
-    if (kept != null && !files.containsKey(name)) {
+    if (kept != null && !files.containsKey(name) && !stable.withholdsOriginal()) {
       String suffix = suffixes.get(id, () -> OriginalFile.suffix(stable, id, kept.format()));
       files.put(stem + suffix, new File(Kind.ORIGINAL, 0));
     }
@@ -80,7 +80,7 @@ final class FileSite implements Site {
       String numbered = image.name() + "-" + number + name.substring(stem.length());
       download.redirect("../" + number + "/" + numbered);
     } else {
-      String identity = id + StableFiles.LAYOUT + file.kind + file.disk;
+      String identity = id + StableFiles.LAYOUT + file.kind + file.disk + stable.variant();
       var validators = new Validators(identity, download.modified(image, number));
       try (ByteSource bytes = stable.open(id, file.kind, file.disk)) {
         download.send(bytes, validators, ByteResponse.BINARY, name);
@@ -93,8 +93,8 @@ final class FileSite implements Site {
       throws IOException {
     var publication = new Publication(image.name(), false, image.versions(), null, null);
     var published =
-        VersionDownloads.of(download.library(), version)
-            .published(download.library(), publication, download.path().getFirst());
+        VersionDownloads.of(download.files(image, version.summary().version()), version)
+            .published(publication, download.path().getFirst());
     download.response().getHeaders().put("X-Robots-Tag", "noindex");
     Visit.send(
         download.response(),

@@ -59,8 +59,7 @@ final class RegistrySite implements Site {
     if (image == null) {
       throw Download.missing();
     }
-    Repository repository =
-        new Repository(download, image, download.library().stableFiles(), architectures);
+    Repository repository = new Repository(download, image, architectures);
     switch (route.group("kind")) {
       case "manifests" -> repository.sendManifest(route.group("reference"));
       case "blobs" -> repository.sendBlob(route.group("reference"));

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the tags, manifests and blobs of the versions that one reader may download. */
-record Repository(
-    Download download, ReadableImage image, StableFiles files, Architectures architectures) {
+record Repository(Download download, ReadableImage image, Architectures architectures) {
   private static final String DIGEST_HEADER = "Docker-Content-Digest";
 
   void sendManifest(String reference) throws IOException {
@@ -36,7 +35,8 @@ record Repository(
       download.send(disk.config(), ByteResponse.BINARY, modified(disk));
       return;
     }
-    try (ByteSource layer = files.open(disk.version().id(), Kind.CONTAINER_DISK, 0)) {
+    try (ByteSource layer =
+        files(disk.version()).open(disk.version().id(), Kind.CONTAINER_DISK, 0)) {
       download.send(layer, new Validators(digest, modified(disk)), ByteResponse.BINARY, null);
     }
   }
@@ -47,7 +47,7 @@ record Repository(
     VersionSummary version = tagged.findAny().orElseThrow(Download::missing);
     return new ContainerDisk(
         version,
-        files.digest(version.id(), Kind.CONTAINER_DISK, 0, Progress.none()),
+        files(version).digest(version.id(), Kind.CONTAINER_DISK, 0, Progress.none()),
         architectures.of(download.library(), version));
   }
 
@@ -57,7 +57,7 @@ record Repository(
    */
   private ContainerDisk byDigest(Predicate<ContainerDisk> isWanted) throws IOException {
     for (VersionSummary version : readable().toList().reversed()) {
-      StableFiles.Digest layer = files.known(version.id(), Kind.CONTAINER_DISK, 0);
+      StableFiles.Digest layer = files(version).known(version.id(), Kind.CONTAINER_DISK, 0);
       if (layer != null) {
         for (String architecture : Architectures.ALL) {
           ContainerDisk disk = new ContainerDisk(version, layer, architecture);
@@ -68,6 +68,10 @@ record Repository(
       }
     }
     throw Download.missing();
+  }
+
+  private StableFiles files(VersionSummary version) throws IOException {
+    return download.files(image, version.version());
   }
 
   private @Nullable Instant modified(ContainerDisk disk) throws IOException {

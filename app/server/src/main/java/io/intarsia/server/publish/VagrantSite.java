@@ -62,14 +62,17 @@ final class VagrantSite implements Site {
   /** The versions that are boxes and that this client may read. */
   private static List<Entry> entries(Download download, ReadableImage image, String name)
       throws IOException {
-    StableFiles files = download.library().stableFiles();
     var labels = BoxVersions.of(download.library(), image.name());
     List<Entry> entries = new ArrayList<>();
     for (VersionSummary version : download.library().versions(image.name())) {
       String id = version.id();
       String label = labels.get(version.version());
-      VagrantBox box = image.versions().contains(version.version()) ? files.box(id) : null;
-      if (box != null && label != null) {
+      if (label == null || !image.versions().contains(version.version())) {
+        continue;
+      }
+      StableFiles files = download.files(image, version.version());
+      VagrantBox box = files.box(id);
+      if (box != null) {
         String url = download.url("/vagrant/" + name + "/" + version.version() + ".box");
         entries.add(
             new Entry(
@@ -98,8 +101,10 @@ final class VagrantSite implements Site {
       throws IOException {
     var matching = all.stream().filter(entry -> entry.url.endsWith("/" + file));
     Entry box = matching.findAny().orElseThrow(Download::missing);
-    var validators = new Validators(box.id + "-box", download.modified(image, box.number));
-    try (ByteSource bytes = download.library().stableFiles().open(box.id, Kind.BOX, 0)) {
+    StableFiles files = download.files(image, box.number);
+    var validators =
+        new Validators(box.id + "-box" + files.variant(), download.modified(image, box.number));
+    try (ByteSource bytes = files.open(box.id, Kind.BOX, 0)) {
       download.send(bytes, validators, "application/x-tar", file);
     }
   }

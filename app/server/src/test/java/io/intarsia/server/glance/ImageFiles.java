@@ -24,6 +24,12 @@ final class ImageFiles {
       disk[i] = (byte) random.nextInt(128);
     }
     Files.write(directory.resolve("disk"), disk);
+    run(directory, command);
+    return Files.readAllBytes(directory.resolve("out"));
+  }
+
+  /** Runs a shell command that must succeed. */
+  static void run(Path directory, String command) throws IOException, InterruptedException {
     Process tool =
         new ProcessBuilder("sh", "-ec", command)
             .directory(directory.toFile())
@@ -31,6 +37,5 @@ final class ImageFiles {
             .start();
     String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(tool.waitFor()).as(output).isZero();
-    return Files.readAllBytes(directory.resolve("out"));
   }
 }

@@ -12,11 +12,13 @@ import io.intarsia.library.cloud.GlanceImage;
 import io.intarsia.library.cloud.GlanceImage.Upload;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.stable.ZeroedFiles;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,9 +179,10 @@ public final class CloudImages {
         workspaces.call(
             workspace -> workspace.read(catalog -> new CloudCopy(workspace.cloud(catalog))));
     if (!copy.isEmpty()) {
+      Set<Instant> differing = ZeroedFiles.copy(workspaces, other.workspaces);
       other.workspaces.run(workspace ->
           workspace.changeCloud(cloud -> {
-            copy.addTo(cloud);
+            copy.addTo(cloud, differing);
             return true;
           }));
     }

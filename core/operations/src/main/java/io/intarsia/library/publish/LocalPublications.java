@@ -2,6 +2,7 @@ package io.intarsia.library.publish;
 
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.stable.StableFiles;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public interface LocalPublications extends PublishService {
   /** What a user, or anyone if null, may download by an image's name or a secret. */
   Optional<ReadableImage> find(String name, @Nullable Principal user) throws IOException;
+
+  /** The files of one of the versions that were found, as that reader gets them. */
+  StableFiles files(ReadableImage image, int version) throws IOException;
 
   /** The names of the images that a user may download, in no particular order. */
   Set<String> names(Principal user) throws IOException;

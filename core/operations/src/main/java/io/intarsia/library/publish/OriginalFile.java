@@ -8,11 +8,22 @@ import io.intarsia.formats.image.archive.TarReader;
 import io.intarsia.formats.image.archive.ZipReader;
 import io.intarsia.formats.image.compressed.Compression;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Names a kept file by its bytes, because its recorded format is that of the disk inside it. */
 public final class OriginalFile {
   private OriginalFile() {}
+
+  /** Null if the version has no kept file, or if that is withheld. */
+  public static @Nullable String suffix(StableFiles files, VersionDetails version)
+      throws IOException {
+    var kept = version.file();
+    return kept == null || files.withholdsOriginal()
+        ? null
+        : suffix(files, version.summary().id(), kept.format());
+  }
 
   /** What follows {@code NAME-V}, such as {@code .original.tar.gz}. */
   public static String suffix(StableFiles files, String id, String format) throws IOException {

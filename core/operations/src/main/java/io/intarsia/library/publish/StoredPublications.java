@@ -2,8 +2,10 @@ package io.intarsia.library.publish;
 
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.inspection.ShowVersion;
 import io.intarsia.library.progress.Progress;
@@ -40,7 +42,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
     return workspaces.call(workspace -> {
       ImagesById images = new ImagesById(workspace.catalog());
       List<Publication> all = new ArrayList<>();
-      for (Entry entry : new PublicationFile(workspace).read()) {
+      for (Entry entry : new PublicationFile(workspace).read().entries()) {
         Image image = images.get(entry.image);
         if (image != null && workspace.permissions().maySee(image)) {
           all.add(entry.describe(image.name()));
@@ -59,19 +61,44 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       if (image != null && user != null) {
         readable(workspace, user).of(image, false).forEach(each -> found.add(each.id().number()));
       }
+      Set<Long> permitted = Set.copyOf(found);
+      Set<Long> exact = new HashSet<>();
       boolean hasAll = image != null && found.size() == image.versionCount();
       if (!hasAll && ServiceFiles.read(workspace, DISABLED) == null) {
         long id = image == null ? 0 : image.id();
-        for (Entry entry : new PublicationFile(workspace).read()) {
+        PublicationList list = new PublicationFile(workspace).read();
+        for (Entry entry : list.entries()) {
           if (entry.hash.equals(hash) && (entry.image == id || !hash.isEmpty())) {
             image = workspace.catalog().image(entry.image);
             found.addAll(entry.readable);
+            exact.addAll(list.exact().of(entry.image, name, hash));
           }
         }
       }
       Image readable = found.isEmpty() ? null : image;
-      return Optional.ofNullable(readable).map(each -> ReadableImage.of(each, found));
+      return Optional.ofNullable(readable)
+          .map(each -> ReadableImage.of(each, found, permitted, exact));
     });
+  }
+
+  @Override
+  public StableFiles files(ReadableImage image, int number) throws IOException {
+    if (image.exact().contains((long) number)) {
+      return files;
+    }
+    boolean isPermitted = image.permitted().contains((long) number);
+    return workspaces.call(workspace ->
+        workspace.read(catalog -> {
+          Version version = catalog.version(new VersionId(image.id(), number));
+          if (version == null) {
+            throw new NotFoundException("the version does not exist");
+          }
+          // With a login, releases up to 0.8.0 served all their versions. They recorded no trust.
+          return isPermitted
+                  && workspace.decodedRecord(catalog, version.recordNumber()).trust() == null
+              ? files
+              : files.zeroing(version, isPermitted);
+        }));
   }
 
   @Override
@@ -115,14 +142,20 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       Entry entry = Entry.of(request, found, record, present(workspace, found.image().id()));
       entry.hash = hash(name);
       String id = found.manifest().toHex();
-      boolean isBox = files.box(id) != null;
+      boolean isExact =
+          file.read().exact().of(entry.image, name, entry.hash).contains((long) found.number());
+      StableFiles served = isExact ? files : files.zeroing(found.version(), false);
+      boolean isBox = served.box(id) != null;
+      if (!isBox && files.box(id) != null) {
+        throw new LibraryException(
+            "the box's free blocks contain deleted data, which can be left out only for the providers libvirt and qemu; overwrite them with zeros, as zerofree does, and check in a new box");
+      }
       var details = new ShowVersion(workspace).show(found);
-      var kept = details.file();
-      String original = kept == null ? null : OriginalFile.suffix(files, id, kept.format());
-      files.digestAll(id, details.disks().size(), progress);
+      String original = OriginalFile.suffix(served, details);
+      served.digestAll(id, details.disks().size(), progress);
       List<String> disks = new ArrayList<>();
       for (int disk = 0; disk < details.disks().size(); disk++) {
-        disks.add(files.digest(id, Kind.QCOW2, disk, progress).sha256());
+        disks.add(served.digest(id, Kind.QCOW2, disk, progress).sha256());
       }
       long now = Instant.now().getEpochSecond();
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();

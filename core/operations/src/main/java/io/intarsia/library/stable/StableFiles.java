@@ -5,6 +5,7 @@ import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.catalog.Version;
 import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.formats.image.qcow2.Qcow2File;
@@ -28,9 +29,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a version as a file whose bytes depend only on its content and on {@link #LAYOUT}: see
- * docs/internals/formats/stable.md. Callers check permissions when they look up its ID.
- * Thread-safe.
+ * Reads a version as a file whose bytes depend only on its content, its zeroed ranges and {@link
+ * #LAYOUT}: see docs/internals/formats/stable.md. Callers check permissions when they look up its
+ * ID. Thread-safe.
  */
 public final class StableFiles {
   public static final int LAYOUT = 1;
@@ -49,13 +50,53 @@ public final class StableFiles {
   private final Workspaces workspaces;
   private final DiskSession session;
   private final CachedValues values;
-  private final RecentlyUsed<String, Qcow2File> plans =
-      new RecentlyUsed<>(16 << 20, Qcow2File::memoryBytes);
+  private final RecentlyUsed<String, Qcow2File> plans;
+  private final ZeroedFiles zeroedFiles;
 
+  /** Null if the files are exact. */
+  private final @Nullable Version zeroed;
+
+  private final boolean mayReadAll;
+
+  /** The exact files of all versions. */
   public StableFiles(Workspaces workspaces, DiskSession session) {
     this.workspaces = workspaces;
     this.session = session;
     this.values = new CachedValues(new ServiceFiles(workspaces));
+    this.plans = new RecentlyUsed<>(16 << 20, Qcow2File::memoryBytes);
+    this.zeroedFiles = new ZeroedFiles(workspaces, session);
+    this.zeroed = null;
+    this.mayReadAll = true;
+  }
+
+  private StableFiles(StableFiles exact, Version zeroed, boolean mayReadAll) {
+    this.workspaces = exact.workspaces;
+    this.session = exact.session;
+    this.values = exact.values;
+    this.plans = exact.plans;
+    this.zeroedFiles = exact.zeroedFiles;
+    this.zeroed = zeroed;
+    this.mayReadAll = mayReadAll;
+  }
+
+  /**
+   * The files of one version, with zeros in its free blocks. Their first use finds and records
+   * those blocks, and so needs a writable store.
+   *
+   * @param mayReadAll whether the client may check out the version, and so may have its kept file
+   */
+  public StableFiles zeroing(Version version, boolean mayReadAll) {
+    return new StableFiles(this, version, mayReadAll);
+  }
+
+  /** Whether a kept file must not be served, because it would reveal what is zeroed. */
+  public boolean withholdsOriginal() throws IOException {
+    return !mayReadAll && !variant().isEmpty();
+  }
+
+  /** Identifies the zeroed ranges; empty if the files are the same as the exact ones. */
+  public String variant() throws IOException {
+    return zeroed == null ? "" : zeroedFiles.get(zeroed).suffix();
   }
 
   /** Opens a file. The first use of a disk as qcow2 reads all its data. */
@@ -81,7 +122,7 @@ public final class StableFiles {
     }
   }
 
-  private static void closeAll(List<ByteSource> disks) throws IOException {
+  static void closeAll(List<ByteSource> disks) throws IOException {
     for (ByteSource disk : disks) {
       disk.close();
     }
@@ -110,21 +151,30 @@ public final class StableFiles {
       }
       return tar.finish();
     }
+    if (kind == Kind.ORIGINAL && withholdsOriginal()) {
+      throw new NotFoundException("the original file contains deleted data");
+    }
     int number = kind == Kind.ORIGINAL ? OpenDisk.ORIGINAL_FILE : disk;
-    ByteSource raw = workspaces.call(workspace -> OpenDisk.open(workspace, session, id, number));
-    opened.add(raw);
-    String key = key(id, kind, disk) + "-clusters";
+    ByteSource exact = workspaces.call(workspace -> OpenDisk.open(workspace, session, id, number));
+    opened.add(exact);
+    if (kind == Kind.ORIGINAL) {
+      return exact;
+    }
+    ByteSource raw = zeroed == null ? exact : zeroedFiles.get(zeroed).data().hiddenIn(exact, disk);
+    String key = key(id, kind, disk, variant()) + "-clusters";
     boolean isQcow2 = kind == Kind.QCOW2;
     return isQcow2 ? plans.get(key, () -> DataClusters.plan(values, key, raw)).over(raw) : raw;
   }
 
-  /** Null unless the version is a Vagrant box. */
+  /** Null unless the version can be served as a Vagrant box. */
   public @Nullable VagrantBox box(String id) throws IOException {
     var image = workspaces.call(each -> StoredImage.of(each.objects(), Fingerprint.parse(id)));
     VagrantBox box = VagrantBox.of(workspaces.call(each -> AttachmentBytes.of(each, image)));
     var manifest =
         workspaces.call(each -> ImageManifest.get(each.objects(), Fingerprint.parse(id)));
-    return box != null && box.isKeptWhole() && manifest.file() == null ? null : box;
+    return box != null && box.isKeptWhole() && (manifest.file() == null || withholdsOriginal())
+        ? null
+        : box;
   }
 
   /** Computes all digests of a version. A disk's passes run together and share the frame cache. */
@@ -144,7 +194,8 @@ public final class StableFiles {
 
   /** Reads the whole file the first time; concurrent callers share that pass. */
   public Digest digest(String id, Kind kind, int disk, Progress progress) throws IOException {
-    return parse(values.get(key(id, kind, disk), () -> hash(open(id, kind, disk), progress)));
+    String key = key(id, kind, disk, variant());
+    return parse(values.get(key, () -> hash(open(id, kind, disk), progress)));
   }
 
   private static String hash(ByteSource file, Progress progress) throws IOException {
@@ -158,7 +209,10 @@ public final class StableFiles {
 
   /** The digest if it has been computed. */
   public @Nullable Digest known(String id, Kind kind, int disk) throws IOException {
-    String value = values.known(key(id, kind, disk));
+    if (zeroed != null && zeroedFiles.known(zeroed) == null) {
+      return null;
+    }
+    String value = values.known(key(id, kind, disk, variant()));
     return value == null ? null : parse(value);
   }
 
@@ -166,7 +220,7 @@ public final class StableFiles {
     return new Digest(Long.parseLong(value.substring(65)), value.substring(0, 64));
   }
 
-  private static String key(String id, Kind kind, int disk) {
-    return id + "-" + LAYOUT + "-d" + disk + "-" + kind.name().replace('_', '-');
+  private static String key(String id, Kind kind, int disk, String variant) {
+    return id + "-" + LAYOUT + variant + "-d" + disk + "-" + kind.name().replace('_', '-');
   }
 }

@@ -66,13 +66,17 @@ public final class CloudCopy {
     return images.isEmpty() && withoutVersion.isEmpty();
   }
 
-  /** Requires the destination's commit lock. */
-  public void addTo(CloudCatalog to) throws IOException {
+  /**
+   * Requires the destination's commit lock.
+   *
+   * @param differing the times of the versions in which the destination zeroes other ranges
+   */
+  public void addTo(CloudCatalog to, Set<Instant> differing) throws IOException {
     CloudFiles files = to.start();
     for (Versions versions : images) {
       Image image = to.catalog().image(versions.name());
       if (image != null) {
-        add(versions, to, image);
+        add(versions, to, image, differing);
       }
     }
     for (Copied copied : withoutVersion) {
@@ -88,7 +92,8 @@ public final class CloudCopy {
     }
   }
 
-  private static void add(Versions versions, CloudCatalog to, Image image) throws IOException {
+  private static void add(Versions versions, CloudCatalog to, Image image, Set<Instant> differing)
+      throws IOException {
     CloudFiles files = to.start();
     ImageState state = to.state(image);
     String before = state.encode();
@@ -103,7 +108,11 @@ public final class CloudCopy {
         to.detach(state, number);
       } else if (fits(files, copied.get().image())) {
         GlanceImage record = copied.get().image();
-        record = record.withSource(new Source(version, Objects.requireNonNull(record.data())));
+        GlanceImage.Data data = Objects.requireNonNull(record.data());
+        record = record.withSource(new Source(version, data));
+        if (data.isZeroed() && differing.contains(version.created())) {
+          record = record.unhashed();
+        }
         record =
             record.withMark(Mark.USED, record.has(Mark.USED) || to.usedAs(image, number) != null);
         to.attach(record, version);

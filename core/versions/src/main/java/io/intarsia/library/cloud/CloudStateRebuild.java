@@ -24,7 +24,7 @@ import java.util.Set;
  * first serves a cloud, after an upgrade from release 0.6.0, and when a state is lost.
  *
  * <p>Release 0.6.0 offered each default version without recording that. Every version that has been
- * the default therefore gets the ID and properties that it had there.
+ * the default therefore gets the properties that it had there, and after an upgrade its ID.
  */
 final class CloudStateRebuild {
   private final CloudFiles files;
@@ -165,9 +165,10 @@ final class CloudStateRebuild {
   private GlanceImage describe(
       ImageState state, Image image, Version version, boolean hasOwnAccess) {
     String time = GlanceImage.time(version.created());
-    GlanceImage described =
+    GlanceImage first =
         NewImages.first(state, version, null, new Member("accepted", time, time))
             .withMark(Mark.UNHASHED, false);
+    GlanceImage described = isUpgrade ? NewImages.exact(first, version) : first;
     if (isRecovery && hasOwnAccess) {
       return Visibility.closed(described).hidden();
     }

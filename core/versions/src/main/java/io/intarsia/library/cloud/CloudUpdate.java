@@ -129,7 +129,10 @@ record CloudUpdate(
     String formerId = state.ids.get(version.id().number());
     GlanceImage former = files.last(formerId);
     if (former != null && former.isOf(version)) {
-      return former.superseded(false); // the version was undeleted
+      // The version was undeleted. It gets a new ID, which need not keep the free blocks.
+      boolean isExact =
+          former.data() == GlanceImage.Data.RAW || former.data() == GlanceImage.Data.QCOW2;
+      return (isExact ? NewImages.successor(former, version, null) : former).superseded(false);
     }
     GlanceImage base = new BaseImages(files, catalog).of(version);
     GlanceImage first = NewImages.first(state, version, base, joining());

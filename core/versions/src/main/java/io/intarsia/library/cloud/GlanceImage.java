@@ -49,9 +49,21 @@ public record GlanceImage(
   public enum Data {
     /** The uploaded file. */
     FILE,
+    /** The exact disk, in the records of releases up to 0.8.0. */
     RAW,
-    /** In the fixed layout of published files. */
-    QCOW2
+    /** The same in the fixed layout of published files. */
+    QCOW2,
+    /** The disk with zeros in its free blocks. */
+    ZEROED_RAW,
+    ZEROED_QCOW2;
+
+    public boolean isZeroed() {
+      return this == ZEROED_RAW || this == ZEROED_QCOW2;
+    }
+
+    public boolean isRaw() {
+      return this == RAW || this == ZEROED_RAW;
+    }
   }
 
   /**
@@ -227,6 +239,14 @@ public record GlanceImage(
     return is("os_hidden") && !has(Mark.SUPERSEDED)
         ? this
         : showing(Map.of("os_hidden", isSuperseded)).withMark(Mark.SUPERSEDED, isSuperseded);
+  }
+
+  /** Forgets what was computed from the data, so that a server computes it again. */
+  GlanceImage unhashed() {
+    Map<String, @Nullable Object> all = new LinkedHashMap<>(properties);
+    List.of("checksum", "os_hash_algo", "os_hash_value").forEach(key -> all.put(key, null));
+    all.put("size", source != null && source.data().isRaw() ? all.get("virtual_size") : null);
+    return withProperties(all).withMark(Mark.UNHASHED, true);
   }
 
   /** Hides the image until a user reverses that. */

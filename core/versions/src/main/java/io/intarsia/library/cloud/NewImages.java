@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -82,12 +81,12 @@ final class NewImages {
     GlanceImage predecessor = base == null ? earlier : BootProperties.following(earlier, base);
     Map<String, @Nullable Object> all = new LinkedHashMap<>(predecessor.properties());
     all.keySet().removeIf(NOT_INHERITED.asMatchPredicate());
-    List.of("size", "checksum", "os_hash_algo", "os_hash_value").forEach(key -> all.put(key, null));
-    Data data = PLAIN.contains(String.valueOf(all.get("disk_format"))) ? Data.RAW : Data.QCOW2;
+    Data data =
+        PLAIN.contains(String.valueOf(all.get("disk_format")))
+            ? Data.ZEROED_RAW
+            : Data.ZEROED_QCOW2;
     long bytes = version.sizes().virtualBytes();
-    if (data == Data.RAW) {
-      all.put("size", bytes);
-    } else {
+    if (!data.isRaw()) {
       all.put("disk_format", "qcow2");
       bytes = Math.ceilDiv(bytes, 512) * 512;
     }
@@ -106,15 +105,23 @@ final class NewImages {
     all.put("updated_at", GlanceImage.time(version.created()));
     all.replace(
         "image_build_date", LocalDate.ofInstant(version.created(), ZoneOffset.UTC).toString());
-    // Release 0.6.0 serves the raw disk under the ID without a suffix.
-    String identity =
-        version.id().imageId() + "@" + version.id().number() + " " + version.created();
-    all.put("id", id(data == Data.RAW ? identity : identity + " qcow2"));
+    // Earlier releases serve the exact disk under the ID without the last word.
+    all.put("id", id(identity(version) + (data.isRaw() ? "" : " qcow2") + " zeroed"));
     return predecessor
         .withProperties(all)
         .withSource(new Source(version, data))
         .withMark(Mark.USED, false)
-        .withMark(Mark.UNHASHED, true);
+        .unhashed();
+  }
+
+  /** Gives the record of a raw disk the ID and the exact data that release 0.6.0 served. */
+  static GlanceImage exact(GlanceImage raw, Version version) {
+    return raw.showing(Map.of("id", id(identity(version))))
+        .withSource(new Source(version, Data.RAW));
+  }
+
+  private static String identity(Version version) {
+    return version.id().imageId() + "@" + version.id().number() + " " + version.created();
   }
 
   /** Saves a new record under the first ID that is free, unless an interrupted run has done so. */

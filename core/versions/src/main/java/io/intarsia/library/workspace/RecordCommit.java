@@ -13,6 +13,8 @@ import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ProjectRules;
+import io.intarsia.library.spare.PublicationsUpgrade;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.session.StoreHost;
@@ -33,6 +35,7 @@ record RecordCommit(
 
   List<VersionRecord> append(
       RecordLog records,
+      ServiceStore services,
       IoFunction<Catalog, List<VersionRecord>> maker,
       IoFunction<Catalog, CloudCatalog> clouds)
       throws IOException {
@@ -60,6 +63,9 @@ record RecordCommit(
       payloads.add(new RecordLog.Payload(payload, VersionRecordCodec.version(payload)));
       hasCloud = prepare(cloud, entry.change());
     }
+    if (entries.stream().anyMatch(RecordCommit::choosesDefault)) {
+      PublicationsUpgrade.note(services, current.lastRecord());
+    }
     long first = records.appendAll(payloads);
     List<Catalog.Entry> written = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
@@ -77,6 +83,10 @@ record RecordCommit(
       catalog.rebuildInMemory(records); // the change is committed, since its record is durable
     }
     return drafts;
+  }
+
+  private static boolean choosesDefault(VersionRecord entry) {
+    return entry.change() instanceof CatalogChange.DefaultSet set && !set.isFallback();
   }
 
   /** A node that cannot read a record would stop serving its VMs. */

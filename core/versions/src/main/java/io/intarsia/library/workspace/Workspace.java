@@ -381,7 +381,7 @@ public final class Workspace implements AutoCloseable {
             sealed,
             records ->
                 new RecordCommit(catalog, permissions.principal(), this::now, location.host())
-                    .append(records, maker, this::lockedCloud));
+                    .append(records, ServiceStore.of(store()), maker, this::lockedCloud));
   }
 
   /** The OpenStack images, for one operation that reads them. Takes no lock. */

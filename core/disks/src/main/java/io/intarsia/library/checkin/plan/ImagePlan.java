@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.library.record.Dropped;
 import java.util.ArrayList;
@@ -50,6 +51,17 @@ public record ImagePlan(
   /** The first offset at or after this one that is not dropped, or the size of all disks. */
   public long nextKept(long offset) {
     return bytes instanceof HidingSource hiding ? hiding.nextVisible(offset) : offset;
+  }
+
+  /** For each disk, the ranges that are dropped. */
+  List<RangeList> droppedRanges() {
+    RangeList all = new RangeList();
+    for (long pos = nextDropped(0); pos < bytes.size(); ) {
+      long kept = nextKept(pos);
+      all.add(pos, kept);
+      pos = nextDropped(kept);
+    }
+    return disks.stream().map(disk -> all.slice(disk.start(), disk.end())).toList();
   }
 
   /** Returns a copy with the given sector size for each disk; 0 means the default. */

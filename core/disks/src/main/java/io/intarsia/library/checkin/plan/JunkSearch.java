@@ -48,20 +48,11 @@ public record JunkSearch(List<RangeList> ranges, Set<Long> names, List<String> r
   }
 
   static JunkSearch of(ImagePlan plan, List<SpecialFiles.JunkFile> files, List<String> refusals) {
-    RangeList all = new RangeList();
-    for (long pos = plan.nextDropped(0); pos < plan.bytes().size(); ) {
-      long kept = plan.nextKept(pos);
-      all.add(pos, kept);
-      pos = plan.nextDropped(kept);
-    }
     Set<Long> names = new HashSet<>();
     for (SpecialFiles.JunkFile file : files) {
       EntryNames.split(file.path()).forEach(name -> names.add(checksum(name)));
     }
-    return new JunkSearch(
-        plan.disks().stream().map(disk -> all.slice(disk.start(), disk.end())).toList(),
-        names,
-        refusals);
+    return new JunkSearch(plan.droppedRanges(), names, refusals);
   }
 
   private static long checksum(byte[] name) {
