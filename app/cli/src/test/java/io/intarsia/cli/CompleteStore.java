@@ -101,6 +101,9 @@ public final class CompleteStore implements AutoCloseable {
 
     good("mirror", mirror.toString());
     good("mirror", mirror.toString()); // the first has added a copy of its snapshot's manifest
+    // The snapshot has outdated the measurement of space. One that is taken after a repair would
+    // differ, because it includes the index, which a rebuild merges into a smaller file.
+    good("list");
     String pack = StoreBackend.of(store).blobs().list("packs/").getFirst();
     new SuspectPacks(StoreBackend.of(store).blobs())
         .add(Objects.requireNonNull(StoreParity.pack(pack)));
@@ -251,10 +254,9 @@ public final class CompleteStore implements AutoCloseable {
    */
   public Map<String, Object> view() throws Exception {
     Map<String, Object> view = new TreeMap<>();
-    for (String command : List.of("user", "token", "publish", "search os-release")) {
+    for (String command : List.of("list", "user", "token", "publish", "search os-release")) {
       view.put(command, json(command.split(" ", -1)));
     }
-    view.put("list", withoutSpace(json("list").toString()));
     view.put("checkout", Arrays.hashCode(good("checkout", "disk", "-").out()));
     try (Library library = open();
         PageVisitor api = new PageVisitor(library, Principal.ofProcess())) {
@@ -267,7 +269,7 @@ public final class CompleteStore implements AutoCloseable {
               shared + "/members",
               IMAGES,
               "/image/v2/metadefs/namespaces")) {
-        view.put(path, withoutSpace(api.get(path).body()));
+        view.put(path, api.get(path).body());
       }
       for (String id : List.of(SHARED, DELETED)) {
         assertThat(api.send("POST", IMAGES, JSON, newImage(id)).statusCode())
@@ -292,11 +294,6 @@ public final class CompleteStore implements AutoCloseable {
       }
     }
     return view;
-  }
-
-  /** A mirror's snapshot of a live image changes how the next measurement divides the space. */
-  private static String withoutSpace(String json) {
-    return json.replaceAll("\"(exclusive|shared)Bytes\":\\d+", "");
   }
 
   Library open() throws IOException {
