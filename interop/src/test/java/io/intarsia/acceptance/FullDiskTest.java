@@ -65,6 +65,15 @@ class FullDiskTest {
           Cli.Outcome refused = cli.run("checkin", large, "large");
           assertOutOfSpace(refused);
           assertThat(refused.err()).containsPattern("--purge.*would free (8\\.[5-9]|9\\.\\d) MiB");
+          Cli other = Cli.create(directory.resolve("other"));
+          other.good("checkin", large, "large");
+          for (Cli.Outcome transfer :
+              List.of(
+                  other.run("push", "large", point.resolve("store")),
+                  cli.run("pull", "large", directory.resolve("other")))) {
+            assertOutOfSpace(transfer);
+            assertThat(transfer.err()).containsPattern("would free (8\\.[5-9]|9\\.\\d) MiB");
+          }
           cli.good("remove", "garbage@1", "--purge");
           Tool.upTo(1, "dd", "if=/dev/zero", "of=" + point.resolve("filler"), "bs=64k");
           cli.good("gc");

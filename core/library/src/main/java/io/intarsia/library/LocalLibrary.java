@@ -1,10 +1,8 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
@@ -75,6 +73,7 @@ import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.maintenance.OptimizeLayout;
 import io.intarsia.library.maintenance.OptimizeResult;
+import io.intarsia.library.maintenance.PurgeAdvice;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.StoredRecovery;
 import io.intarsia.library.maintenance.VerifyLibrary;
@@ -158,7 +157,6 @@ import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.ReencryptResult;
 import io.intarsia.store.crypt.Secret;
-import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.repair.RebuildIndex;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -302,63 +300,50 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public CheckInResult checkIn(CheckInRequest request, Progress progress) throws IOException {
-    return storing(workspace -> {
-      workspace.requireWritable();
-      return afterCheckIn(
-          workspace, new CheckIn(workspace, request, progress).run(), request.backing() != null);
-    });
+    return new PurgeAdvice(workspaces)
+        .call(workspace -> {
+          workspace.requireWritable();
+          return afterCheckIn(
+              workspace,
+              new CheckIn(workspace, request, progress).run(),
+              request.backing() != null);
+        });
   }
 
   @Override
   public CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException {
-    return storing(workspace -> {
-      workspace.requireWritable();
-      return afterCheckIn(
-          workspace,
-          new CheckIn(workspace, request, image, progress).run(),
-          request.backing() != null);
-    });
+    return new PurgeAdvice(workspaces)
+        .call(workspace -> {
+          workspace.requireWritable();
+          return afterCheckIn(
+              workspace,
+              new CheckIn(workspace, request, image, progress).run(),
+              request.backing() != null);
+        });
   }
 
   @Override
   public CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
       throws IOException {
-    return storing(workspace -> {
-      workspace.requireWritable();
-      return afterCheckIn(
-          workspace, new CheckIn(workspace, request, progress).run(disk), disk.base() != null);
-    });
+    return new PurgeAdvice(workspaces)
+        .call(workspace -> {
+          workspace.requireWritable();
+          return afterCheckIn(
+              workspace, new CheckIn(workspace, request, progress).run(disk), disk.base() != null);
+        });
   }
 
   @Override
   public CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
       throws IOException {
-    return storing(workspace -> {
-      workspace.requireWritable();
-      // Few backups are ever searched for packages, so the first query reads them.
-      return afterCheckIn(workspace, new CheckIn(workspace, request, progress).run(machine), true);
-    });
-  }
-
-  /** Runs a check-in. If the store is full, the error says how much a purge would free. */
-  private CheckInResult storing(IoFunction<Workspace, CheckInResult> checkIn) throws IOException {
-    try {
-      return workspaces.call(checkIn::apply);
-    } catch (StoreFullException full) {
-      long bytes = 0;
-      try {
-        bytes =
-            workspaces.callAlone(
-                each -> new CollectGarbage(each, Progress.none()).purgeableBytes());
-      } catch (IOException e) {
-        DebugLog.ignored("cannot estimate what a purge would free", e);
-      }
-      throw bytes <= 0
-          ? full
-          : full.adding(
-              "purging the versions in 'intarsia list --removed' would free " + SizeText.of(bytes));
-    }
+    return new PurgeAdvice(workspaces)
+        .call(workspace -> {
+          workspace.requireWritable();
+          // Few backups are ever searched for packages, so the first query reads them.
+          return afterCheckIn(
+              workspace, new CheckIn(workspace, request, progress).run(machine), true);
+        });
   }
 
   private static CheckInResult afterCheckIn(

@@ -7,6 +7,7 @@ import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.maintenance.PurgeAdvice;
 import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -199,29 +200,30 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   @Override
   public void put(List<String> common, InputStream batches) throws IOException {
     workspaces.permissions().requireSending();
-    workspaces.run(workspace -> {
-      workspace.requireWritable();
-      Receiver receiver = Receiver.of(workspace, common);
-      Store store = workspace.store();
-      try (Inserter inserter = store.inserter()) {
-        boolean isAdministrator = workspace.permissions().seesAll();
-        Receiving receiving =
-            new Receiving(receiver.names, receiver.reach, inserter, isAdministrator);
-        IOException end = receiving.receive(input(batches));
-        inserter.seal();
-        receiver.names.save();
-        if (receiver.sent != null) {
-          receiver.sent.save(store, receiving.entries());
-        }
-        if (end != null) {
-          throw end;
-        }
-      } catch (CondemnedException | MissingChunkException e) {
-        DebugLog.retry("gc freed a delta base during the transfer", e);
-        // gc freed a delta base of these batches: the sender will ask again what is missing
-        workspace.reopenStore();
-      }
-    });
+    new PurgeAdvice(workspaces)
+        .run(workspace -> {
+          workspace.requireWritable();
+          Receiver receiver = Receiver.of(workspace, common);
+          Store store = workspace.store();
+          try (Inserter inserter = store.inserter()) {
+            boolean isAdministrator = workspace.permissions().seesAll();
+            Receiving receiving =
+                new Receiving(receiver.names, receiver.reach, inserter, isAdministrator);
+            IOException end = receiving.receive(input(batches));
+            inserter.seal();
+            receiver.names.save();
+            if (receiver.sent != null) {
+              receiver.sent.save(store, receiving.entries());
+            }
+            if (end != null) {
+              throw end;
+            }
+          } catch (CondemnedException | MissingChunkException e) {
+            DebugLog.retry("gc freed a delta base during the transfer", e);
+            // gc freed a delta base of these batches: the sender will ask again what is missing
+            workspace.reopenStore();
+          }
+        });
   }
 
   @Override
@@ -243,25 +245,26 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       boolean keepsDefault,
       Progress progress)
       throws IOException {
-    return workspaces.call(workspace -> {
-      workspace.requireWritable();
-      Quarantine quarantine = Quarantine.prepare(workspace);
-      Receiver receiver = Receiver.of(workspace, common);
-      Fingerprint id = SharedVersions.parse(version.id());
-      Fingerprint manifest = receiver.reach.has(id) ? receiver.names.localObject(id) : null;
-      if (manifest == null) {
-        throw Finishing.incomplete();
-      }
-      progress.begin("verifying received data", -1);
-      Received received =
-          new Finishing(workspace, quarantine, receiver.names, version, name, keepsDefault)
-              .run(manifest, receiver.common);
-      progress.end();
-      VersionSoftware.prepare(workspace, manifest);
-      AutomaticRepair.run(workspace, manifest).notes().forEach(progress::note);
-      UsageHistory.recordIfSmall(workspace);
-      return received;
-    });
+    return new PurgeAdvice(workspaces)
+        .call(workspace -> {
+          workspace.requireWritable();
+          Quarantine quarantine = Quarantine.prepare(workspace);
+          Receiver receiver = Receiver.of(workspace, common);
+          Fingerprint id = SharedVersions.parse(version.id());
+          Fingerprint manifest = receiver.reach.has(id) ? receiver.names.localObject(id) : null;
+          if (manifest == null) {
+            throw Finishing.incomplete();
+          }
+          progress.begin("verifying received data", -1);
+          Received received =
+              new Finishing(workspace, quarantine, receiver.names, version, name, keepsDefault)
+                  .run(manifest, receiver.common);
+          progress.end();
+          VersionSoftware.prepare(workspace, manifest);
+          AutomaticRepair.run(workspace, manifest).notes().forEach(progress::note);
+          UsageHistory.recordIfSmall(workspace);
+          return received;
+        });
   }
 
   @Override
