@@ -8,6 +8,7 @@ import io.intarsia.interop.Ntfs;
 import io.intarsia.interop.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,9 +42,11 @@ class SharedStoreTest {
           new ProcessBuilder("python3", "-c", script, point + "/store/locks/host").start();
       try {
         assertThat(otherHost.getInputStream().read()).isEqualTo('\n');
-        Cli.Outcome refused = shared.run("gc");
-        assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("another host is using the store");
+        for (String command : List.of("gc", "list")) {
+          Cli.Outcome refused = shared.run(command);
+          assertThat(refused.status()).as(command).isEqualTo(1);
+          assertThat(refused.err()).contains("another host is using the store");
+        }
       } finally {
         otherHost.destroyForcibly().waitFor();
       }

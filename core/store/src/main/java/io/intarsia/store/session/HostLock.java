@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * on one byte, so a dead host leaves nothing to clean up. Specified in
  * docs/internals/formats/store.md.
  */
-final class HostLock {
+public final class HostLock {
   private static final int BYTES = Integer.MAX_VALUE;
 
   /** One channel for each store, because closing any other would release the process's lock. */
@@ -33,13 +33,14 @@ final class HostLock {
   }
 
   /** Does nothing on a local file system. The result may be closed more than once. */
-  static Closeable acquire(Path root) throws IOException {
+  public static Closeable acquire(Path directory) throws IOException {
     boolean isShared =
-        root.getFileSystem().equals(FileSystems.getDefault())
-            && HostFileSystem.sharedName(root) != null;
+        directory.getFileSystem().equals(FileSystems.getDefault())
+            && HostFileSystem.sharedName(directory) != null;
     if (!isShared) {
       return () -> {};
     }
+    Path root = directory.toRealPath();
     HostLock lock = join(root);
     AtomicBoolean isClosed = new AtomicBoolean();
     return () -> {
@@ -86,7 +87,8 @@ final class HostLock {
         throw new IOException(
             "another host is using the store in "
                 + root
-                + "; wait until it has finished, or share the store through 'intarsia serve'");
+                + "; wait until it has finished, or share the store through 'intarsia serve'"
+                + " (see \"Stores on NFS\" in docs/guides/upgrading.md)");
       }
       return channel;
     } catch (IOException | RuntimeException e) {

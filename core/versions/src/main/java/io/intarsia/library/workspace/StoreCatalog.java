@@ -1,6 +1,7 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.IoSupplier;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
@@ -14,7 +15,11 @@ import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.ColumnSeal;
 import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.StoreFullException;
+import io.intarsia.store.session.HostLock;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +37,7 @@ public final class StoreCatalog {
   private int epoch;
 
   private @Nullable CatalogCipher cipher;
+  private @Nullable Closeable host;
 
   StoreCatalog(StoreBackend location, IoSupplier<StoreKeys> keys) {
     this.location = location;
@@ -114,11 +120,33 @@ public final class StoreCatalog {
   }
 
   private void createFile() throws IOException {
+    keepOtherHostsOut();
     DirectoryOwner.createFile(location.directory().resolve(name()));
+  }
+
+  /** Even a query writes to SQLite's log, which only the processes of one host can share. */
+  private void keepOtherHostsOut() throws IOException {
+    if (host == null && location.host() == null && !location.isMirror()) {
+      try {
+        host = HostLock.acquire(location.directory());
+      } catch (FileSystemException | StoreFullException e) {
+        DebugLog.ignored("cannot lock out other hosts", e); // a damaged store must stay readable
+      }
+    }
+  }
+
+  /** Lets other hosts in, once the catalogs that this has opened are closed. */
+  void release() throws IOException {
+    Closeable held = host;
+    host = null;
+    if (held != null) {
+      held.close();
+    }
   }
 
   /** Opens the catalog for verification, even on a full disk. The caller closes it. */
   Catalog openExclusive() throws IOException {
+    keepOtherHostsOut();
     return catalogs.openExclusive(key());
   }
 

@@ -438,7 +438,11 @@ public final class Workspace implements AutoCloseable {
     try {
       closeCatalog();
     } finally {
-      reopenStore();
+      try {
+        reopenStore();
+      } finally {
+        storeCatalog.release();
+      }
     }
   }
 }
