@@ -35,6 +35,9 @@ final class CommitSocket implements AutoCloseable {
   /** Asks for an automatic commit; the answer has the names of the live images that it covers. */
   static final String SNAPSHOT = "snapshot";
 
+  /** Asks whether {@link #SNAPSHOT} is understood; the answer is {@link #DONE}. */
+  static final String CAN_SNAPSHOT = "can-snapshot";
+
   /** The reply once the live image is backed by the new version. */
   static final String DONE = "done";
 
@@ -127,6 +130,9 @@ final class CommitSocket implements AutoCloseable {
       String request = in.readUTF();
       if (request.equals(REBASE)) {
         rebase(image, in, out);
+      }
+      if (request.equals(CAN_SNAPSHOT)) {
+        out.writeUTF(DONE);
       }
       if (request.equals(SNAPSHOT)) {
         snapshot(image, groups, out);

@@ -1,13 +1,16 @@
 package io.intarsia.live;
 
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Carries live images through a mirror, which has no overlays. An automatic commit moves the writes
@@ -53,6 +56,23 @@ public record LiveSnapshots(LibraryServices library) {
     } catch (LiveInUseException e) {
       return RemoteCommit.snapshot(e.owner(), name);
     }
+  }
+
+  /** Describes the running processes that would fail {@link #take}. Needs no key. */
+  public static List<String> obstacles(Path store) throws IOException {
+    LiveDirectory directory = new LiveDirectory(store);
+    Set<String> obstacles = new TreeSet<>();
+    for (long id : directory.ids()) {
+      Owner owner = LiveLock.owner(directory.of(id));
+      try {
+        if (owner != null) {
+          RemoteCommit.requireSnapshots(owner, "#" + id);
+        }
+      } catch (LibraryException e) {
+        obstacles.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return List.copyOf(obstacles);
   }
 
   /** Makes the live images of a store that was just restored usable, and returns their names. */

@@ -70,12 +70,22 @@ record RemoteCommit(
 
   /** Asks the owner for an automatic commit, and returns the live images that it covers. */
   static List<String> snapshot(Owner owner, String name) throws IOException {
+    return List.of(askForSnapshot(owner, name, CommitSocket.SNAPSHOT).split(" ", -1));
+  }
+
+  /** Fails like {@link #snapshot} if the owner cannot take one, but changes nothing. */
+  static void requireSnapshots(Owner owner, String name) throws IOException {
+    askForSnapshot(owner, name, CommitSocket.CAN_SNAPSHOT);
+  }
+
+  private static String askForSnapshot(Owner owner, String name, String request)
+      throws IOException {
     try (SocketChannel channel = connect(name, owner)) {
-      return List.of(ask(channel, CommitSocket.SNAPSHOT).split(" ", -1));
+      return ask(channel, request);
     } catch (EOFException e) {
       throw new LibraryException(
           owner
-              + " took no snapshot; if it has been running since before an upgrade, restart it (see"
+              + " takes no snapshots; if it has been running since before an upgrade, restart it (see"
               + " \"Live images in mirrors\" in docs/guides/upgrading.md)",
           e);
     }

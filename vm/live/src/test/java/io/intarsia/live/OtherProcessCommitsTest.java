@@ -83,6 +83,7 @@ class OtherProcessCommitsTest {
     written("vm").close();
     assertThat(other.run(store, "hold")).isEqualTo("opened");
 
+    assertThat(LiveSnapshots.obstacles(library.directory())).isEmpty();
     assertThat(new LiveSnapshots(LibraryServices.of(library)).take()).isEmpty();
     assertThat(images.find("vm").writtenBytes()).isZero();
 

@@ -36,6 +36,8 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
   private static final List<String> NEEDED_ONLY_BY_BACKUPS =
       List.of("scratch", "qemu-img", "libvirt");
 
+  private static final List<String> OF_OPTIONAL_JOBS = List.of("feeds", "job");
+
   private static final List<String> NEEDED_BY_TEST =
       List.of("temp", "scratch", "qemu-img", "libvirt");
 
@@ -51,7 +53,8 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     checks.put("system", SystemChecks::system);
     checks.put("store", new StoreCheck(program)::run);
     checks.put("cache", new ReadCacheCheck(program)::run);
-    checks.put("sources", new DownloadCheck(program)::run);
+    checks.put("sources", () -> new DownloadCheck(JobProgram.ofPatchTimer(program)).run());
+    checks.put("feeds", () -> new FeedCheck(JobProgram.ofPatchTimer(program)).run());
     checks.put("temp", space::temporary);
     checks.put("scratch", space::scratch);
     checks.put("kvm", QemuChecks::kvm);
@@ -64,6 +67,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     checks.put("security", SystemChecks::securityModule);
     checks.put("server", ServiceChecks::server);
     checks.put("nightly", ServiceChecks::nightly);
+    checks.put("job", () -> new JobCheck(program, job()).run());
 
     Map<String, Probe> probes = new LinkedHashMap<>();
     checks.forEach((name, check) -> probes.put(name, new Probe(check, timeout)));
@@ -72,6 +76,8 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
       for (Map.Entry<String, Probe> probe : probes.entrySet()) {
         findings.put(probe.getKey(), Scope.of(probe.getKey()).explain(probe.getValue().await()));
       }
+      OF_OPTIONAL_JOBS.forEach(
+          name -> findings.computeIfPresent(name, (_, finding) -> finding.atMostWarning()));
       warnOfSharedDisk(findings);
       warnOfDroppedEncryption(findings);
       if (!wantsBackups && isNotSetUpForBackups(findings, probes)) {
@@ -109,15 +115,17 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     }
     boolean hasLibvirt =
         Objects.requireNonNull(findings.get("libvirt")).status() != Finding.Status.FAILED;
-    Path settings = Path.of(NightlyRun.DEFAULT_JOB);
-    Map<String, String> environment = program.streams().environment();
     warnOfStore(
         findings,
         DecryptedCopies.REMEDY,
-        () -> {
-          var job = new NightlySettings(settings, NightlySettings.VARIABLES, environment);
-          return new EncryptionCheck(program, job).problem(hasLibvirt ? virsh : null);
-        });
+        () -> new EncryptionCheck(program, job()).problem(hasLibvirt ? virsh : null));
+  }
+
+  private NightlySettings job() {
+    return new NightlySettings(
+        Path.of(NightlyRun.DEFAULT_JOB),
+        NightlySettings.VARIABLES,
+        program.streams().environment());
   }
 
   /** Adds the problem, if there is one, to the store's finding. A failed search adds nothing. */

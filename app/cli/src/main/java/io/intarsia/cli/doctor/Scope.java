@@ -17,7 +17,7 @@ public enum Scope {
 
   public static Scope of(String check) {
     return switch (check) {
-      case "scratch", "qemu-img", "libvirt", "security", "nightly", "test" -> BACKUP;
+      case "scratch", "qemu-img", "libvirt", "security", "nightly", "job", "test" -> BACKUP;
       case "kvm", "qemu", "firmware", "shares", "backend" -> RUN;
       case "server" -> SERVER;
       default -> ALL;

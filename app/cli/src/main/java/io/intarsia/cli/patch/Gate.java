@@ -11,34 +11,40 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.packages.advisory.Severity;
 import io.intarsia.remote.download.Checksum;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Scans and boots a new version, and records the results.
  *
- * @param feedProblems collects those of all scans
+ * @param feedProblems collects those of all scans, by image
  */
 record Gate(
     LibraryServices library,
     PatchOperations operations,
     PatchOptions options,
     Consumer<String> notes,
-    Set<String> feedProblems) {
+    Map<String, Set<String>> feedProblems) {
   /** Scans a version without recording the result. */
   VersionScanner.Result scan(ImageReference version) throws IOException {
     VersionScanner.Result result = operations.scan(version);
     for (String problem : result.feedProblems()) {
-      if (feedProblems.add(problem)) {
+      if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
         notes.accept(problem);
       }
     }
+    feedProblems
+        .computeIfAbsent(version.name(), _ -> new TreeSet<>())
+        .addAll(result.feedProblems());
     return result;
   }
 
@@ -85,9 +91,10 @@ record Gate(
     if (!result.feedProblems().isEmpty()) {
       // The version is not at fault, so it stays a candidate for the next run.
       throw new LibraryException(
-          version + " was not released, because " + result.feedProblems().getFirst());
+          "%s was not released, because %s (%s)"
+              .formatted(version, result.feedProblems().getFirst(), ScanFindings.FEED_REMEDY));
     }
-    return result.isComplete() ? null : "its scan is incomplete: " + result.gaps().getFirst();
+    return result.passesGates() ? null : "its scan is incomplete: " + result.gaps().getFirst();
   }
 
   private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {

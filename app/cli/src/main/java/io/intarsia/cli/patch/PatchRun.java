@@ -11,21 +11,32 @@ import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Patches images, parents first. A failure stops only the image and its descendants. */
 public final class PatchRun {
+  /** Only advice depends on a package manager's output, never the result. */
+  private static final Pattern FILTERED_ADDRESS =
+      Pattern.compile("\\blocalhost\\b|\\b(127\\.0|169\\.254)\\.\\d+\\.\\d+");
+
+  private static final String FILTER_ADVICE =
+      "; a loopback or link-local address needs --allow-address"
+          + " (see \"Editing, rebasing and patching\" in docs/guides/upgrading.md)";
+
   private final LibraryServices library;
   private final Family family;
   private final PatchOptions options;
@@ -48,12 +59,12 @@ public final class PatchRun {
     this.family = family;
     this.options = options;
     this.notes = notes;
-    this.gate = new Gate(library, operations, options, notes, new HashSet<>());
+    this.gate = new Gate(library, operations, options, notes, new LinkedHashMap<>());
   }
 
   /** Whether a scan has depended on a stale, missing or unreadable feed. */
   public boolean hadFeedProblems() {
-    return !gate.feedProblems().isEmpty();
+    return gate.feedProblems().values().stream().anyMatch(problems -> !problems.isEmpty());
   }
 
   public List<PatchOutcome> run(List<String> images) throws IOException {
@@ -64,8 +75,22 @@ public final class PatchRun {
     }
     if (!options.isDryRun()) {
       scans.report(library, "", notes);
+      reportFeeds();
     }
     return List.copyOf(outcomes.values());
+  }
+
+  /** Raises or ends the alerts about feeds. Unlike a failure, they block no descendants. */
+  private void reportFeeds() throws IOException {
+    ScanSummary feeds = new ScanSummary(List.of());
+    for (ImageSummary image : library.list()) {
+      Set<String> problems = gate.feedProblems().get(image.name());
+      if (problems != null) {
+        var version = new ImageReference(image.name(), image.defaultVersion());
+        feeds.add(version, List.copyOf(problems), true);
+      }
+    }
+    feeds.report(library, ScanFindings.FEED_CHECK, notes);
   }
 
   /** Whether the image has got a newer release in the meantime, as from another job. */
@@ -123,9 +148,12 @@ public final class PatchRun {
         error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
     List<String> lines = message.strip().lines().toList();
     lines.stream().skip(1).forEach(line -> notes.accept(image + ": " + line));
-    return lines.size() < 2
-        ? message
-        : lines.getFirst().replaceFirst(":?$", ": ") + lines.getLast().strip();
+    if (lines.size() < 2) {
+      return message;
+    }
+    return lines.getFirst().replaceFirst(":?$", ": ")
+        + lines.getLast().strip()
+        + (FILTERED_ADDRESS.matcher(message).find() ? FILTER_ADVICE : "");
   }
 
   private Verdict decide(VersionSummary current) throws IOException {

@@ -71,6 +71,11 @@ public final class AdvisoryReport {
     return gaps.isEmpty();
   }
 
+  /** Whether the scan is complete, apart from the distributions for which no feed exists. */
+  public boolean passesGates() {
+    return gaps.stream().allMatch(Gap::isTolerated);
+  }
+
   /** Lines that say what was suppressed, which feeds were read, and what no scan examines. */
   public List<String> scope() {
     List<String> lines = new ArrayList<>();

@@ -86,7 +86,7 @@ public final class AdvisoryScan {
       compare(i, versions.get(i), bases.get(i), table, filter);
     }
     List<Gap> allGaps = new ArrayList<>(gaps.values());
-    unread.forEach(file -> allGaps.add(new Gap(file.name(), file.reason())));
+    unread.forEach(file -> allGaps.add(new Gap(file.name(), file.reason(), false)));
     List<String> allWarnings = new ArrayList<>(matcher.warnings());
     allWarnings.addAll(lines(warnings));
     allWarnings.addAll(filter.warnings());
@@ -157,6 +157,10 @@ public final class AdvisoryScan {
           Component component = new Component(version.image(), version.version(), installed, each);
           table.add(index, component, found, inherited, installed.isNonDefaultKernel(each));
         });
+    for (String reason : result.withoutFeed()) {
+      gaps.computeIfAbsent(reason, _ -> new Gap("", reason, true));
+      addWarning(version, "not checked: " + reason);
+    }
     result.gaps().forEach(reason -> gap(reason).images().add(reference));
     matcher.staleFeeds(installed, today).forEach(reason -> gap(reason).images().add(reference));
     result.unchecked().forEach(each -> gap(each.reason()).add(each.software()));
@@ -178,7 +182,7 @@ public final class AdvisoryScan {
   }
 
   private Gap gap(String reason) {
-    return gaps.computeIfAbsent(reason, _ -> new Gap("", reason));
+    return gaps.computeIfAbsent(reason, _ -> new Gap("", reason, false));
   }
 
   private void addNote(VersionSummary version, String text) {

@@ -14,20 +14,22 @@ import java.util.stream.Stream;
  * Something that was not checked.
  *
  * @param file an unreadable advisory file, or "" if the gap concerns images
+ * @param isTolerated whether it only causes a warning, because no feed exists that could close it
  * @param systemPackages their names and versions
  * @param libraries their names, versions and files
  */
 record Gap(
     String file,
     String reason,
+    boolean isTolerated,
     List<ImageReference> images,
     Set<String> systemPackages,
     Set<String> libraries) {
   /** A distribution without a feed would otherwise fill the screen. */
   private static final int MAX_SHOWN = 10;
 
-  Gap(String file, String reason) {
-    this(file, reason, new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
+  Gap(String file, String reason, boolean isTolerated) {
+    this(file, reason, isTolerated, new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
   }
 
   void add(InstalledPackage each) {

@@ -34,7 +34,7 @@ public final class VersionScanner implements Closeable {
    * What a scan has found.
    *
    * @param findings those that passed the filter, the most urgent first
-   * @param gaps why the scan is incomplete
+   * @param gaps why the scan is incomplete, apart from a distribution for which no feed exists
    * @param feedProblems the stale, missing and unreadable advisories, which a download can fix
    * @param warnings for the user, such as about a release past its end of life
    * @param outcome the summary that the store records
@@ -46,7 +46,7 @@ public final class VersionScanner implements Closeable {
       List<String> warnings,
       ScanOutcome outcome,
       VersionStatus.Scan counts) {
-    public boolean isComplete() {
+    public boolean passesGates() {
       return gaps.isEmpty();
     }
   }
@@ -76,6 +76,7 @@ public final class VersionScanner implements Closeable {
     return new Result(
         report.reported.stream().map(VersionScanner::vulnerability).toList(),
         report.gaps.stream()
+            .filter(gap -> !gap.isTolerated())
             .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
             .toList(),
         feedProblems,

@@ -181,14 +181,31 @@ class PatchRunTest {
     PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
     assertThat(run.run(List.of("db"))).map(PatchOutcome::result).containsExactly(Result.RELEASED);
     assertThat(run.hadFeedProblems()).isTrue();
+    assertThat(alerts()).singleElement().asString().contains("db@2", "is stale", "upgrading.md");
 
     var gated = new PatchOptions(false, false, false, true, true, null, Severity.HIGH);
     publish("db");
     assertThat(patch(gated, IMAGES)).endsWith("failed");
-    assertThat(status("db@2").problem()).endsWith("the feed is stale");
+    assertThat(status("db@2").problem()).contains("the feed is stale", "upgrading.md");
     world.feedProblems = List.of();
     assertThat(patch(gated, IMAGES)).endsWith("released");
     assertThat(defaultOf("db")).hasToString("db@3");
+    assertThat(alerts()).isEmpty();
+  }
+
+  private List<Alert> alerts() throws IOException {
+    return HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts();
+  }
+
+  @Test
+  void theAlertAboutAnUnreachableLoopbackMirrorNamesTheOption() throws IOException {
+    publish("db");
+    world.meanwhile =
+        _ -> {
+          throw new IOException("cannot check for updates\nFailed to fetch http://127.0.0.1:3142/");
+        };
+    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("failed");
+    assertThat(alerts()).anyMatch(alert -> alert.toString().contains("--allow-address"));
   }
 
   @Test

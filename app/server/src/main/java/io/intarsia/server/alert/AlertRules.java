@@ -256,6 +256,16 @@ public final class AlertRules {
   }
 
   public static Alert of(ScanFindings found) {
+    if (found.scanner().equals(ScanFindings.FEED_CHECK)) {
+      return new Alert(
+          Kind.SCAN,
+          found.key(),
+          found.image() + "@" + found.version(),
+          "was not scanned completely: %s (%s)."
+              .formatted(String.join("; ", found.examples()), ScanFindings.FEED_REMEDY),
+          List.of("findings", found.image()),
+          "intarsia patch " + found.image());
+    }
     boolean isOne = found.count() == 1;
     String what =
         found.scanner().isEmpty()

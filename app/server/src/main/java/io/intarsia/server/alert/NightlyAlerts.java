@@ -10,11 +10,14 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Finds the nightly jobs that have failed or have stopped running. */
 public final class NightlyAlerts {
   /** Covers the timer's random delay of up to two hours. */
   private static final Duration MAX_DELAY = Duration.ofHours(4);
+
+  private static final int MAX_REASONS = 3;
 
   private NightlyAlerts() {}
 
@@ -42,11 +45,27 @@ public final class NightlyAlerts {
         String text = "has not run the nightly job since " + started + ". Check its timer.";
         byJob.putIfAbsent(run.qualifiedJob(), alert(run, "overdue", text));
       } else if (run.state().isFailure() && (isRecent || isExpected || hasActiveHost)) {
-        String text = "started the nightly job on " + started + ", which " + run.summary() + ".";
+        String text =
+            "started the nightly job on "
+                + started
+                + ", which "
+                + run.summary()
+                + "."
+                + reasons(run);
         byJob.putIfAbsent(run.qualifiedJob(), alert(run, "failed", text));
       }
     }
     return List.copyOf(byJob.values());
+  }
+
+  /** Why steps have failed, except for backups, which have their own alerts. */
+  private static String reasons(NightlyRun run) {
+    return run.failures().stream()
+        .filter(step -> run.state() == NightlyRun.State.FAILED && step.vm() == null)
+        .filter(step -> !step.message().isEmpty())
+        .limit(MAX_REASONS)
+        .map(step -> " " + step.name() + ": " + step.message() + ".")
+        .collect(Collectors.joining());
   }
 
   /**

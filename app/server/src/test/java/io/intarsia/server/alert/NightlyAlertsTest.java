@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.command.notify.Alert;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.DecryptedCopies;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +25,27 @@ class NightlyAlertsTest {
   private static NightlyRun run(String job, int hour, NightlyRun.State state) {
     var settings = List.of(new NightlyRun.Setting(NightlyRun.JOB_SETTING, job, ""));
     return new NightlyRun("0a", "kvm1", "", at(hour), at(hour), state, null, settings, List.of());
+  }
+
+  @Test
+  void saysWhyAStepHasFailed() {
+    String why = "the store is encrypted, but its copy would not be; " + DecryptedCopies.REMEDY;
+    var push = new NightlyStep("push", null, null, NightlyStep.Outcome.FAILED, 1, why, "");
+    var run =
+        new NightlyRun(
+            "0a",
+            "kvm1",
+            "",
+            START,
+            at(1),
+            NightlyRun.State.FAILED,
+            null,
+            List.of(),
+            List.of(push));
+    assertThat(NightlyAlerts.of(List.of(run), List.of(), at(2)))
+        .singleElement()
+        .asString()
+        .contains("push: " + why, "upgrading.md");
   }
 
   /** The job of the default settings file has just succeeded. */

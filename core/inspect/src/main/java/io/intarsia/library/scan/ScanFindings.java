@@ -22,4 +22,11 @@ public record ScanFindings(
     Instant time,
     int count,
     List<String> examples,
-    boolean isAccepted) {}
+    boolean isAccepted) {
+  /** The scanner under which {@code patch} reports the stale and missing feeds of an image. */
+  public static final String FEED_CHECK = "feed-check";
+
+  /** The next step after a stale or missing feed. */
+  public static final String FEED_REMEDY =
+      "see \"Stale and missing feeds\" in docs/guides/upgrading.md";
+}

@@ -6,7 +6,8 @@ import java.io.IOException;
 /** Keeps encrypted data out of plain stores, unless their administrator has chosen otherwise. */
 public final class DecryptedCopies {
   public static final String REMEDY =
-      "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted on' for the destination store";
+      "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted on' for the destination store"
+          + " (see \"Plain copies of encrypted data\" in docs/guides/upgrading.md)";
 
   private DecryptedCopies() {}
 

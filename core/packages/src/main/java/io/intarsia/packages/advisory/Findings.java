@@ -189,6 +189,7 @@ public final class Findings {
    * What a scan has found in one version.
    *
    * @param gaps why the scan is incomplete
+   * @param withoutFeed those of the gaps that concern a distribution for which no feed exists
    * @param unchecked the packages that the gaps count
    * @param notes software that no feed can cover, which does not make the scan incomplete
    * @param warnings about releases that no longer get advisories
@@ -196,6 +197,7 @@ public final class Findings {
   public record Result(
       Map<InstalledPackage, List<Advisory>> vulnerable,
       List<String> gaps,
+      List<String> withoutFeed,
       List<Unchecked> unchecked,
       List<String> notes,
       List<String> warnings) {}
@@ -230,6 +232,7 @@ public final class Findings {
     }
     List<String> warnings = new ArrayList<>();
     channels.forEach((release, used) -> coverage.endOfLife(release, used).ifPresent(warnings::add));
-    return new Result(vulnerable, gaps.texts(), gaps.unchecked(), gaps.notes(), warnings);
+    return new Result(
+        vulnerable, gaps.texts(), gaps.withoutFeed(), gaps.unchecked(), gaps.notes(), warnings);
   }
 }

@@ -2,10 +2,12 @@ package io.intarsia.packages.advisory;
 
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OperatingSystem;
 import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.PackageOrigin.Publisher;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,7 @@ final class Gaps {
 
   private final Predicate<String> isAccepted;
   private final List<String> accepted = new ArrayList<>();
+  private final Set<String> reasonsWithoutFeed = new HashSet<>();
   private boolean canAcceptMore;
 
   Gaps(InstalledSoftware software, Predicate<String> isAccepted) {
@@ -37,8 +40,21 @@ final class Gaps {
       accepted.add(each.name() + " in " + each.fullLocation());
     } else {
       canAcceptMore |= isAcceptable;
-      packages.computeIfAbsent(reason(each, names), _ -> new ArrayList<>()).add(each);
+      String reason = reason(each, names);
+      packages.computeIfAbsent(reason, _ -> new ArrayList<>()).add(each);
+      if (hasNoFeed(each)) {
+        reasonsWithoutFeed.add(reason);
+      }
     }
+  }
+
+  /** Whether it belongs to an identified distribution for which no advisories are published. */
+  private boolean hasNoFeed(InstalledPackage each) {
+    OperatingSystem system = software.systemOf(each);
+    return DistributionPackages.isSystemPackage(each)
+        && !each.manager().equals("windows")
+        && system != null
+        && Ecosystem.of(system) == null;
   }
 
   private String reason(InstalledPackage each, List<Subject> names) {
@@ -48,13 +64,13 @@ final class Gaps {
     if (each.manager().equals("java") && names.isEmpty() && each.name().indexOf(':') <= 0) {
       return "Java archives (could not be identified)";
     }
-    if (Subject.lacksVersion(each)) {
+    if (Subject.lacksVersion(each) && !hasNoFeed(each)) {
       return each.manager() + " (no version is recorded)";
     }
     if (DistributionPackages.isSystemPackage(each)) {
       String booted = software.system() == null ? "an unknown system" : software.system().name();
       return (each.otherSystem() == null ? booted : OtherSystem.label(each.otherSystem()))
-          + " (not covered by the advisories)";
+          + (hasNoFeed(each) ? " (no feed exists)" : " (not covered by the advisories)");
     }
     if (!names.isEmpty()) {
       return names.getFirst().ecosystem().family() + " (not covered by the advisories)";
@@ -72,6 +88,14 @@ final class Gaps {
     packages.forEach((reason, all) -> texts.add(count(all) + " from " + reason));
     texts.addAll(software.notes());
     return texts;
+  }
+
+  /** Those of the {@link #texts} that concern a distribution for which no feed exists. */
+  List<String> withoutFeed() {
+    return packages.entrySet().stream()
+        .filter(each -> reasonsWithoutFeed.contains(each.getKey()))
+        .map(each -> count(each.getValue()) + " from " + each.getKey())
+        .toList();
   }
 
   List<Unchecked> unchecked() {

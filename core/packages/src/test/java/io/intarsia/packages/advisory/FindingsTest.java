@@ -209,9 +209,13 @@ class FindingsTest {
         .containsExactly("1 package from cargo (not supported by this version of Intarsia)");
     assertThat(compare(null).gaps()).containsExactly("no package database was found");
     for (String id : List.of("linuxmint", "kali", "raspbian", "pop")) {
-      assertThat(compare(system(id, "Derived 12", "12"), debian, debian).gaps())
-          .containsExactly("2 packages from Derived 12 (not covered by the advisories)");
+      Findings.Result derived = compare(system(id, "Derived 12", "12"), debian, debian);
+      assertThat(derived.gaps())
+          .containsExactly("2 packages from Derived 12 (no feed exists)")
+          .isEqualTo(derived.withoutFeed());
     }
+    assertThat(compare(null, debian).withoutFeed()).isEmpty();
+    assertThat(compare(system("ubuntu", "Ubuntu", "24.04"), debian).withoutFeed()).isEmpty();
   }
 
   @Test
@@ -229,7 +233,7 @@ class FindingsTest {
                     system("openwrt", "OpenWrt 24.10", "24.10"),
                     InstalledPackage.of("opkg", "thing", "1.0"))
                 .gaps())
-        .containsExactly("1 package from OpenWrt 24.10 (not covered by the advisories)");
+        .containsExactly("1 package from OpenWrt 24.10 (no feed exists)");
   }
 
   @Test

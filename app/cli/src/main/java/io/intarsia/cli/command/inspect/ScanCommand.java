@@ -122,7 +122,7 @@ public final class ScanCommand extends LibraryCommand {
         "Checks the installed packages for known vulnerabilities. The advisories are downloaded from osv.dev, or"
             + " from $INTARSIA_ADVISORY_MIRROR, and cached. Use --with to check the files with an external"
             + " scanner instead, such as ClamAV.",
-        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. See also --exit-code.");
+        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. A distribution for which no feed exists only causes a warning. See also --exit-code.");
     withoutOtherStoreWarning();
     examples(
         "intarsia scan debian",
@@ -224,7 +224,7 @@ public final class ScanCommand extends LibraryCommand {
     }
     report.warnings().forEach(program::note);
     unexamined.suggestRemedy();
-    return status(report.hasFindings(), report.isComplete());
+    return status(report.hasFindings(), report.passesGates());
   }
 
   /** Runs the external scanner on the files; returns the exit status. */

@@ -17,6 +17,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
 import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.FindingFilter;
@@ -25,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 public final class PatchCommand extends DiskServingCommand {
   private final Argument<List<String>> names = optionalParameters("NAME", "The images to patch.");
@@ -68,7 +71,7 @@ public final class PatchCommand extends DiskServingCommand {
           "--reject-findings",
           "SEVERITY",
           ScanCommand::severity,
-          "Reject a version if its scan is incomplete, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
+          "Reject a version if its scan would exit with 5, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
   private final Argument<Path> advisories =
       directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
 
@@ -121,11 +124,10 @@ public final class PatchCommand extends DiskServingCommand {
             !noBoot.get(),
             test.orNull(),
             rejectFindings.orNull());
-    List<Path> given = advisories.isAbsent() ? List.of() : List.of(advisories.get());
     List<PatchOutcome> outcomes;
     int status;
     try (LiveImages live = new LiveImages(library);
-        VersionScanner scanner = new VersionScanner(program, given, FindingFilter.none())) {
+        VersionScanner scanner = scanner()) {
       var operations =
           new HostPatchOperations(
               program, systems(library, live), scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
@@ -138,6 +140,29 @@ public final class PatchCommand extends DiskServingCommand {
         json -> json.array(outcomes, PatchReport::json),
         text -> PatchReport.text(text, outcomes));
     return status;
+  }
+
+  public boolean hasOwnAdvisories() {
+    return !advisories.isAbsent();
+  }
+
+  private VersionScanner scanner() throws IOException {
+    List<Path> given = hasOwnAdvisories() ? List.of(advisories.get()) : List.of();
+    return new VersionScanner(program, given, FindingFilter.none());
+  }
+
+  /** The stale, missing and unreadable feeds that a run would report. Records no scan. */
+  public Set<String> feedProblems() throws IOException {
+    Set<String> problems = new TreeSet<>();
+    try (LibraryServices library = super.open();
+        VersionScanner scanner = scanner()) {
+      if (!library.releases().changeable().isEmpty()) {
+        for (String image : images(library, new Family(library))) {
+          problems.addAll(scanner.scan(library, new ImageReference(image, null)).feedProblems());
+        }
+      }
+    }
+    return problems;
   }
 
   private static int status(List<PatchOutcome> outcomes, boolean hadFeedProblems) {

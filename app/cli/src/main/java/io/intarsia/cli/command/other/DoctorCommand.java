@@ -50,7 +50,7 @@ public final class DoctorCommand extends Subcommand {
         program,
         "Check that this host works.",
         "Reports on the store, KVM, QEMU, firmware, shared directories, the VM that opens images, libvirt, the security module"
-            + " and the services, with the next step for each problem. It changes nothing, and touches none of your VMs. The output contains no"
+            + " and the services, with the next step for each problem. It changes nothing but caches, and touches none of your VMs. The output contains no"
             + " secrets; include it in bug reports.",
         "The exit status is 1 if a check has failed. Warnings, such as a missing optional feature, do not affect"
             + " it. A host that only runs VMs needs no libvirt, so a missing daemon is a warning, unless you pass --test"

@@ -177,7 +177,7 @@ class AdvisoryDownloadTest {
             .hasMessageContaining("no advisories for Rocky Linux");
       }
       VersionScanner.Result web = scanner.scan(library, new ImageReference("web", 1));
-      assertThat(web.isComplete()).isTrue();
+      assertThat(web.passesGates()).isTrue();
       assertThat(web.findings())
           .extracting(each -> each.description().split(" ", -1)[2], Vulnerability::isFixable)
           .containsExactly(tuple("sudo", true), tuple("ghost", false));

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Mirror;
@@ -16,6 +17,7 @@ import io.intarsia.library.scan.ScanOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +54,7 @@ class AdvisoryScanTest {
       debian old 12 2; debian web 12 2; debian new 12 2+deb12u3; debian partly 12 2+deb12u1
       put classes/a/B.class; mkdir -p 'jars/opt/jdk 17'; (cd classes; python3 -m zipfile -c '../jars/opt/jdk 17/x.jar' a)
       debian jars 12 2
+      put mint/etc/os-release ID=linuxmint VERSION_ID=22; deb mint zlib1g zlib 1; ext4 mint
       debian older 12 1; debian uncovered 99 2; mkdir empty; ext4 empty
       for n in 8 9; do
         deb kernels linux-image-6.1.0-$n-amd64 linux 6.1.$n-1
@@ -179,6 +182,27 @@ class AdvisoryScanTest {
     Run run = Run.at(home, "scan", "web", stale);
     assertThat(run.status()).isEqualTo(5);
     assertThat(run.text()).contains("not checked: web@1: the npm feed is stale");
+  }
+
+  @Test
+  void aDistributionWithoutAFeedOnlyWarnsButIsNotRecordedAsClean() {
+    checkIn("mint mint", "uncovered uncovered");
+    Run run = Run.good(home, "scan", "mint");
+    assertThat(run.err()).contains("mint@1: not checked: 1 package", "no feed exists");
+    assertThat(Run.good(home, "show", "mint").text()).contains("incomplete");
+    String advisories = "--advisories=" + files.resolve("osv");
+    assertThat(Run.at(home, "scan", "--all", advisories).status()).isEqualTo(5);
+  }
+
+  @Test
+  void aMirrorOverPlainHttpNeedsAnExplicitChoice() throws IOException {
+    Map<String, String> environment = new HashMap<>(Map.of("HOME", home.toString()));
+    environment.put("INTARSIA_ADVISORY_MIRROR", "http://anna:hunter2@mirror.test/osv");
+    assertThatThrownBy(() -> AdvisoryMirror.of(environment))
+        .hasMessageContainingAll("could forge http://mirror.test/osv", "INTARSIA_INSECURE=1")
+        .hasMessageNotContaining("hunter2");
+    environment.put("INTARSIA_INSECURE", "1");
+    assertThat(AdvisoryMirror.of(environment)).hasToString("http://mirror.test/osv");
   }
 
   @Test

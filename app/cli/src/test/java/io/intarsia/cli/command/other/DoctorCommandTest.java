@@ -2,6 +2,8 @@ package io.intarsia.cli.command.other;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.cli.DiskScript;
+import io.intarsia.cli.Mirror;
 import io.intarsia.cli.Run;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.JsonText;
@@ -97,6 +99,38 @@ class DoctorCommandTest {
     assertThat(doctor().text())
         .containsPattern("warning +sources .*http://images.test/disk.*\n +-> .*INTARSIA_INSECURE")
         .doesNotContain("hunter2");
+  }
+
+  private String doctorWith(String variable, String value) {
+    String uri = "qemu+unix:///system?socket=" + home + "/none";
+    Map<String, String> environment = Map.of("HOME", home.toString(), variable, value);
+    return Run.in(environment, false, "doctor", "--timeout", "600", "--connect", uri).text();
+  }
+
+  @Test
+  void findsTheFeedsThatWouldStopPatch() throws IOException {
+    DiskScript.run(
+        home,
+        """
+        put web/srv/node_modules/minimist/package.json '{"name":"minimist","version":"1.2.5"}'
+        system web 12; ext4 web
+        put osv/old.json '{"id":"OLD","modified":"2020-01-01T00:00:00Z","affected":[{"package":
+          {"ecosystem":"Debian:12","name":"zlib"},"versions":["1"]}]}'
+        """);
+    Run.good(home, "checkin", home + "/web.fs", "web");
+    assertThat(doctorWith("PATCH_OPTIONS", "--all --advisories " + home + "/osv"))
+        .containsPattern(
+            "warning +feeds .*Debian feed is stale.*npm feed is missing.*\n.*upgrading");
+    assertThat(doctorWith("INTARSIA_ADVISORY_MIRROR", "http://mirror.test/osv"))
+        .containsPattern("warning +feeds .*could forge.*INTARSIA_INSECURE");
+  }
+
+  @Test
+  void findsAServerThatTheNightlyJobCannotPushTo() throws IOException {
+    try (Mirror other = new Mirror()) {
+      assertThat(doctorWith("INTARSIA_BACKUP_PUSH", other.url("")))
+          .containsPattern("warning +job .*" + other.url(""));
+    }
   }
 
   private List<String> files() throws IOException {
