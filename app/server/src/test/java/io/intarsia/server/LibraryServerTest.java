@@ -406,6 +406,31 @@ class LibraryServerTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "HTTP/1.1, Accept: */*, 200",
+    "HTTP/1.0, Accept: */*, 401",
+    "HTTP/1.1, X-Forwarded-For: 192.0.2.1, 401",
+    "HTTP/1.1, x-forwarded-proto: https, 401",
+    "HTTP/1.1, X-Real-IP: 192.0.2.1, 401",
+    "HTTP/1.1, Forwarded: for=192.0.2.1, 401",
+    "HTTP/1.1, Via: 1.1 proxy, 401",
+    "HTTP/1.1, Origin: http://x, 401",
+    "HTTP/1.1, Sec-Fetch-Site: none, 401",
+  })
+  void aForwardedRequestDoesNotActAsTheUserOfTheSocket(String version, String header, int status)
+      throws IOException {
+    try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      client.write(
+          text(
+              "GET /api/images %s\r\nHost: x\r\nConnection: close\r\n%s\r\n\r\n"
+                  .formatted(version, header)));
+      assertThat(Channels.newInputStream(client).readAllBytes())
+          .asString(StandardCharsets.UTF_8)
+          .startsWith("HTTP/1.1 " + status);
+    }
+  }
+
   @Test
   void rejectsASocketInUseButReplacesAStaleOne() throws IOException {
     LocalUsers users = new LocalUsers(Set.of());

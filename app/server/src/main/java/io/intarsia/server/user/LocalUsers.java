@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import jdk.net.ExtendedSocketOptions;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,10 @@ public final class LocalUsers implements Users {
   private static final long CACHE_TTL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_CACHED = 1000;
   private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The headers of proxies, and those of browsers, which cannot open a Unix socket themselves. */
+  private static final Pattern FORWARDING_HEADER =
+      Pattern.compile("forwarded|via|x-forwarded-.*|x-real-ip|origin|sec-fetch-.*");
 
   private final Set<String> administrators;
   private final RecentlyUsed<String, CacheEntry> known = new RecentlyUsed<>(MAX_CACHED);
@@ -43,8 +49,19 @@ public final class LocalUsers implements Users {
     return request.getConnectionMetaData().getConnection().getEndPoint().getTransport()
                 instanceof SocketChannel connection
             && connection.getRemoteAddress() instanceof UnixDomainSocketAddress
+            && !isForwarded(request)
         ? user(connection.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName())
         : null;
+  }
+
+  /**
+   * Whether the peer only relays the request, so that its identity is not the sender's. An
+   * unconfigured nginx adds no header, but speaks HTTP/1.0.
+   */
+  private static boolean isForwarded(Request request) {
+    return request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0
+        || request.getHeaders().stream()
+            .anyMatch(field -> FORWARDING_HEADER.matcher(field.getLowerCaseName()).matches());
   }
 
   /** Looks up a user by name, or by UID if it has no name. */
