@@ -66,8 +66,7 @@ public final class RepairCommand extends LibraryCommand {
         "In a cluster, it first refills an empty database from the bucket, or rolls a restored one forward.",
         "If a record has no copy left, 'intarsia repair' itself discards it, which cannot be undone. If you have a copy"
             + " of the store, use --from on the first run. A store with a mirror stops instead and shows how to"
-            + " recover the record. It discards the record only if a copy of the store in --from lacks it too, or"
-            + " with --accept-lost-records.",
+            + " recover the record. It discards the record only with --accept-lost-records.",
         "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
             + " images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");

@@ -43,10 +43,10 @@ final class MirrorHint {
         commands(
             workspace,
             mirrors(workspace),
-            "the repair has stopped, and has discarded nothing: a record has no intact copy in this store, but the"
+            "the repair has stopped, and has discarded nothing: a record has no intact copy in this store, but a"
                 + " mirror may have one.");
     lines.add(
-        "if the mirror lacks the record too, that repair discards it. If the mirror is gone, 'intarsia repair"
+        "if no mirror or other copy of the store has the record, 'intarsia repair"
             + " --accept-lost-records' discards it. A record that has been discarded cannot be restored");
     return lines;
   }
@@ -88,8 +88,20 @@ final class MirrorHint {
             .formatted(damage.what(), remote));
   }
 
+  /**
+   * Whether a mirror may have a record. Trying one does not rule that out, because several disks
+   * may take turns at its mount point.
+   */
+  static boolean mayHaveRecord(Workspace workspace, long number) throws IOException {
+    return hasMirror(workspace)
+        || new MirrorStatuses(workspace)
+            .entries().stream()
+                .map(MirrorStatuses.Entry::contents)
+                .anyMatch(restored -> restored != null && restored.lastRecord() >= number);
+  }
+
   /** The mirror that a store was restored from does not count, because it has the same damage. */
-  static boolean hasMirror(Workspace workspace) {
+  private static boolean hasMirror(Workspace workspace) {
     String[] files = workspace.directory().resolve("mirrors").toFile().list();
     return files != null && Stream.of(files).anyMatch(DESTINATION.asPredicate());
   }

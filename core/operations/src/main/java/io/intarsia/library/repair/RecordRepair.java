@@ -43,10 +43,10 @@ final class RecordRepair {
 
   private final Workspace workspace;
   private final RepairSources sources;
+  private final boolean sparesForMirror;
   private final List<String> notes;
   private final List<String> written = new ArrayList<>();
   private final Map<Long, String> readErrors = new HashMap<>();
-  private boolean sparesForMirror;
   private boolean needsMirror;
 
   /** Another place that has records. */
@@ -61,7 +61,7 @@ final class RecordRepair {
   /**
    * Reports restored records and failures to {@code notes}.
    *
-   * @param sparesForMirror whether to discard no record unless a copy of the store lacks it too
+   * @param sparesForMirror whether to discard no record that one of the store's mirrors may have
    */
   RecordRepair(
       Workspace workspace, RepairSources sources, boolean sparesForMirror, List<String> notes) {
@@ -145,8 +145,7 @@ final class RecordRepair {
   private void restoreOrDiscard(
       Workspace opened, Catalog catalog, RecordLog records, List<Long> lost) throws IOException {
     Store store = opened.store();
-    Source own = new Source("the catalog", catalog::record);
-    List<Source> others = new ArrayList<>(List.of(own));
+    List<Source> others = new ArrayList<>(List.of(new Source("the catalog", catalog::record)));
     for (StoreRepairSource copy : sources.copiesOf(store.header())) {
       others.add(new Source(copy.name(), number -> read(copy.name(), copy.store(), number)));
     }
@@ -159,7 +158,6 @@ final class RecordRepair {
     long last = Math.min(records.last(), lost.getLast() + MAX_LOST);
     for (Source source : others) {
       if (!left.isEmpty() && agrees(source, records, last)) {
-        sparesForMirror &= source.equals(own);
         for (long number : List.copyOf(left)) {
           byte[] payload = intact(source.reader(), number);
           if (payload != null) {
@@ -226,7 +224,7 @@ final class RecordRepair {
       notes.add("cannot restore " + RecordFile.key(lost.getFirst()) + ": " + obstacle);
       return;
     }
-    if (sparesForMirror) {
+    if (sparesForMirror && MirrorHint.mayHaveRecord(workspace, lost.getFirst())) {
       needsMirror = true;
       return;
     }

@@ -150,8 +150,7 @@ public final class Repair {
         var afterRebuild = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
         collectDamage(afterRebuild, files, packs);
       }
-      boolean sparesForMirror = !ignoresMirror && MirrorHint.hasMirror(workspace);
-      RecordRepair recordRepair = new RecordRepair(workspace, sources, sparesForMirror, notes);
+      RecordRepair recordRepair = new RecordRepair(workspace, sources, !ignoresMirror, notes);
       List<String> records = recordRepair.run();
       files.addAll(records);
       if (recordRepair.needsMirror()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.Run;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.mirror.MirrorStatus;
@@ -236,9 +237,10 @@ class MirrorRepairTest {
 
   @Test
   void repairAbandonsNoRecordBeforeTheMirrorIsTried() throws IOException {
-    String scratch = home.resolve("scratch").toString();
+    String stale = home.resolve("stale").toString();
     String disk = home.resolve("disk.raw").toString();
     createMirror(false);
+    run(0, "mirror", stale);
     run(0, "checkin", disk, "disk");
     run(0, "describe", "disk", "mirrored");
     update(0);
@@ -248,14 +250,13 @@ class MirrorRepairTest {
     loseRecord(13);
     assertThat(failedRepair()).contains("repair --from " + mirror());
     assertThat(failedRepair("--from", disk)).contains("has discarded nothing");
-    run(0, "--store", scratch, "mirror", "--restore", mirror().toString());
+    assertThat(failedRepair("--from", stale)).contains("has discarded nothing");
     run(0, "repair", "--from", mirror().toString());
     run(0, "show", "disk@2");
 
     loseRecord(15);
-    assertThat(failedRepair("--from", scratch))
-        .contains("on hold")
-        .doesNotContain("Repair from the mirror");
+    assertThat(failedRepair("--from", mirror().toString())).contains("has discarded nothing");
+    assertThat(failedRepair("--accept-lost-records")).contains("has now been discarded");
     run(0, "repair", "--accept-lost-records");
 
     loseRecord(2);
@@ -264,6 +265,18 @@ class MirrorRepairTest {
     run(0, "repair", "--accept-lost-records");
     run(0, "verify");
     assertThat(update(ExitStatus.FAILED).err()).contains("diverged");
+  }
+
+  @Test
+  void repairOfARestoredStoreAbandonsNoRecordThatItsMirrorHas() throws IOException {
+    createMirror(false);
+    FileTrees.delete(store());
+    run(0, "mirror", "--restore", mirror().toString());
+    loseRecord(1);
+
+    assertThat(failedRepair()).contains("has discarded nothing", "repair --from " + mirror());
+    run(0, "repair", "--from", mirror().toString());
+    run(0, "show", "disk@1");
   }
 
   @ParameterizedTest
