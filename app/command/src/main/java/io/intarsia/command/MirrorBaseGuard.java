@@ -10,7 +10,7 @@ import java.util.List;
 public final class MirrorBaseGuard {
   private MirrorBaseGuard() {}
 
-  /** Keeps them from a retention policy. */
+  /** Keeps them from being removed or freed. */
   public static void protect(LibraryServices library, Intarsia program) throws IOException {
     if (!program.isRunByServer()) {
       new MirrorBases(library, program.streams().environment())

@@ -192,7 +192,7 @@ public final class RemoveCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    if (hasKeepOption() && !dryRun.get()) {
+    if (!dryRun.get()) {
       MirrorBaseGuard.protect(library, program);
     }
     RemoveResult result = purge.get() ? purge(library) : remove(library);

@@ -29,6 +29,9 @@ public final class GcCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
+    if (!dryRun.get()) {
+      MirrorBaseGuard.protect(library, program);
+    }
     GcResult result =
         dryRun.get()
             ? library.gc(true, program.progress())

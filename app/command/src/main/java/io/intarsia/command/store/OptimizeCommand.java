@@ -3,6 +3,7 @@ package io.intarsia.command.store;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.MirrorBaseGuard;
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
@@ -47,6 +48,9 @@ public final class OptimizeCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
+    if (!dryRun.get()) {
+      MirrorBaseGuard.protect(library, program);
+    }
     OptimizeResult result = library.optimize(versions.get(), dryRun.get(), program.progress());
     String summary = dryRun.get() ? "dry run" : "optimized " + Sizes.text(result.neededBytes());
     program.output().reportToJob(JobResult.of(summary, null, text -> text(text, result)));

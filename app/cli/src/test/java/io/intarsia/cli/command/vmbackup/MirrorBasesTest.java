@@ -67,6 +67,13 @@ class MirrorBasesTest {
     return String.join("\n", lines);
   }
 
+  /** Runs a command that cannot see the live image. */
+  private void runAsAnotherUser(String line) {
+    environment.put("HOME", home + "/other");
+    run(0, line);
+    environment.put("HOME", home.toString());
+  }
+
   private Path state() throws IOException {
     try (Stream<Path> all = Files.list(MirrorDirectories.root(environment))) {
       return all.findFirst().orElseThrow();
@@ -109,22 +116,39 @@ class MirrorBasesTest {
   }
 
   @Test
+  void theBaseCannotBeRemovedUntilTheLiveImageIsDiscarded() {
+    run(0, "backup web");
+    for (String command : List.of("remove web@1", "remove web@1 --purge", "remove web --all")) {
+      run(0, "unprotect web@1");
+      assertThat(run(1, command)).contains("web-vda", "protected");
+      run(0, "show web@1");
+    }
+    run(0, "--store ~/mirror discard web-vda");
+    run(0, "unprotect web@1");
+    run(0, "remove web@1");
+  }
+
+  @Test
   void aRemovedBaseIsReportedAndUndeletedUntilItIsFreed() {
     run(0, "backup web");
     run(0, "unprotect web@1");
     run(0, "config undelete.days 0");
-    run(0, "config gc.auto 1%");
-    assertThat(run(0, "remove web@1"))
-        .contains("web-vda", "intarsia undelete web@1")
-        .doesNotContain("freed");
+    runAsAnotherUser("remove web@1");
     run(0, "mirror ~/mirror");
     for (String command : List.of("live", "backups", "--store ~/mirror live")) {
       assertThat(run(0, command)).contains("web-vda", "intarsia undelete web@1");
     }
     assertThat(run(0, "backup web")).contains("undeleted and protected web@1");
 
+    for (String command : List.of("gc", "optimize")) {
+      run(0, "unprotect web@1");
+      runAsAnotherUser("remove web@1 --purge");
+      assertThat(run(0, command)).contains("undeleted and protected web@1");
+    }
+
     run(0, "unprotect web@1");
-    run(0, "remove web@1 --purge");
+    runAsAnotherUser("remove web@1 --purge");
+    runAsAnotherUser("gc");
     assertThat(run(0, "gc")).contains("web-vda", "move the disk");
     assertThat(run(0, "backup web")).contains("web-vda", "no longer has", "move the disk");
   }
