@@ -121,6 +121,9 @@ final class MirrorUpdate {
       throw isIntact ? withSpaceHint(e) : e;
     }
     Map<String, Long> checkpointFiles = checkpoint.run();
+    if (!copied.isEmpty()) {
+      writer.awaitWriteBack(copied);
+    }
     if (isIntact) {
       prune();
     }

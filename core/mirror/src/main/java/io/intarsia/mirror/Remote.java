@@ -13,6 +13,7 @@ import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,6 +86,10 @@ public final class Remote {
   void disconnect() {
     session.disconnect();
     undecrypted.disconnect();
+  }
+
+  void pause(Duration time) throws IOException {
+    session.pause(time);
   }
 
   /** Makes the changes of other hosts visible, as each listing and lookup does. */

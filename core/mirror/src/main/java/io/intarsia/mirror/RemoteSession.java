@@ -1,10 +1,12 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,11 @@ interface RemoteSession {
 
   /** Forgets what it has cached, so that later requests see the changes of other hosts. */
   void refresh() throws IOException;
+
+  /** Sends nothing for this long, and keeps the connection. */
+  default void pause(Duration time) throws IOException {
+    Waits.await("the mirror's server", () -> Thread.sleep(time));
+  }
 
   /** Ends the connection. A later call opens another. */
   void disconnect();

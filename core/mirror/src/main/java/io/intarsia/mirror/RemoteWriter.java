@@ -7,6 +7,7 @@ import io.intarsia.mirror.RemoteSession.Pace;
 import io.intarsia.mirror.RemoteSession.Task;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,9 @@ final class RemoteWriter {
   /** Bounds what an interruption wastes on an object store, where each file costs requests. */
   private static final int MAX_STAGED_OBJECTS = 1000;
 
+  /** Linux writes cached data back within 35 seconds, and commits its journal within five more. */
+  private static final Duration WRITE_BACK = Duration.ofSeconds(45);
+
   private final Remote remote;
   private final Remote incoming;
   private final Remote staging;
@@ -37,6 +41,8 @@ final class RemoteWriter {
 
   /** False at first, because a killed update or a plain copy may have left unsynced files. */
   private boolean isSynced;
+
+  private boolean hasAwaitedWriteBack;
 
   /** How a set of files is put in place. In order, each appears after those that sort before it. */
   enum Mode {
@@ -231,8 +237,30 @@ final class RemoteWriter {
         sizes.keySet(), file -> !sizes.getOrDefault(file, 0L).equals(found.get(file)));
   }
 
+  /**
+   * rclone cannot make a file server sync, so this waits until the server has done so by itself,
+   * and then checks that it has lost none of the uploads meanwhile.
+   */
+  void awaitWriteBack(Map<String, Long> uploads) throws IOException {
+    Backend backend = remote.backend();
+    if (disks.isEmpty() && !backend.isDirectory() && !backend.isBucket()) {
+      notes.begin("waiting for the server's disk", -1);
+      try {
+        remote.pause(WRITE_BACK);
+      } finally {
+        notes.end();
+      }
+      claim.require();
+      requireArrived(uploads);
+    }
+    hasAwaitedWriteBack = true;
+  }
+
   void delete(List<String> files) throws IOException {
     if (!files.isEmpty()) {
+      if (!hasAwaitedWriteBack) {
+        awaitWriteBack(Map.of()); // an interrupted update may just have uploaded the replacements
+      }
       claim.requireDeletable();
       if (!isSynced) {
         sync();

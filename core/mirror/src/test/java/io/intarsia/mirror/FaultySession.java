@@ -4,6 +4,7 @@ import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -73,6 +74,11 @@ record FaultySession(RemoteSession real, @Nullable Backend pretended, Fault faul
   @Override
   public void refresh() throws IOException {
     real.refresh();
+  }
+
+  @Override
+  public void pause(Duration time) throws IOException {
+    fault.before("pause " + time);
   }
 
   @Override

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,16 +122,26 @@ class RemoteTest {
       String port = log.findWithinHorizon("(?<=127\\.0\\.0\\.1:)\\d+", 0);
       FutureTask<Long> logins = new FutureTask<>(() -> log.findAll("SSH login from").count());
       Threads.ahead("log", logins);
+      String path = ":sftp,host=127.0.0.1,port=%s,key_file='%s':mirror".formatted(port, key);
+      AtomicInteger pauses = new AtomicInteger();
+      FaultySession.Fault countPauses =
+          request -> {
+            pauses.addAndGet(request.startsWith("pause") ? 1 : 0);
+            return null;
+          };
       Remote remote =
-          remote(
+          new Remote(
               after("", Rclone.STALL),
-              ":sftp,host=127.0.0.1,port=%s,key_file='%s':mirror".formatted(port, key));
+              path,
+              each -> new FaultySession(new RcloneSession(each, path), null, countPauses));
+      remotes.add(remote);
 
       assertThat(
               new Mirror(workspace, remote, false, Progress.none())
                   .updateAndVerify(100)
                   .verifiedFiles())
           .isGreaterThan(20);
+      assertThat(pauses).hasValue(1);
 
       server.toHandle().destroyForcibly();
       assertThat(logins.get()).isBetween(1L, 10L);
