@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.WorkCounter;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,32 @@ class BootsTest {
       LocalServices.of(library).boots().load(IMAGE, trace);
       double decoded = WorkCounter.FRAME_BYTES.total() - before;
       assertThat(decoded / disk.length).isCloseTo(isOn ? 1 : 0, Offset.offset(0.05));
+    }
+  }
+
+  @Test
+  void repairTakesTheChunksOfLostPacksFromTheReadCache() throws IOException, InterruptedException {
+    Files.writeString(store.resolve("read-cache-size"), Long.toString(1 << 30));
+    try (Library library = Libraries.open(store)) {
+      var whole = new BootTrace.Run(0, disk.length / BootTrace.BLOCK_BYTES);
+      LocalServices.of(library).boots().load(IMAGE, new BootTrace(List.of(whole)));
+    }
+    List<Path> packs;
+    try (Stream<Path> files = Files.walk(store.resolve("packs"))) {
+      packs = files.filter(file -> file.toFile().length() > 32 * CHUNK).sorted().toList();
+    }
+    Files.delete(packs.get(0));
+    Files.write(packs.get(1), new byte[(int) Files.size(packs.get(1))]);
+
+    try (Library library = Libraries.open(store)) {
+      var result = library.repair(List.of(), KeySource.NONE, Progress.none());
+      assertThat(result.damaged()).isEmpty();
+      assertThat(result.restored()).isEqualTo(result.lost()).isGreaterThan(64);
+    }
+    FileTrees.delete(store.resolve("read-cache"));
+    try (Library library = Libraries.open(store);
+        ByteSource opened = library.openDisk(IMAGE, 0)) {
+      assertThat(opened.read(0, disk.length)).isEqualTo(disk);
     }
   }
 

@@ -27,6 +27,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
 import io.intarsia.store.blob.Replacement;
+import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.error.DamagedException;
@@ -440,6 +441,11 @@ public final class Repair {
     OffsetSearch places = new OffsetSearch(workspace.objects(), wanted);
     ChunkSearch search =
         new ChunkSearch(wanted, places, workspace.store().header().chunkSize(), progress);
+    if (new CacheDirectory(location.directory()).exists()) {
+      try (RepairSource cache = new ReadCacheSource(workspace.store())) {
+        search.searchByFingerprint(cache);
+      }
+    }
     for (RepairSource source : sources.list()) {
       search.searchByFingerprint(source);
     }
