@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,33 @@ class NbdRunTest {
   void passesTheTcpPort() {
     String script = "test -z \"$unixsocket\" && nbdcopy nbd://127.0.0.1:$port/$exportname null:";
     cli.good("nbd", "disk@1", "--listen", "127.0.0.1:0", "--run", script);
+  }
+
+  /** The wrapper passes a socket as systemd does, with its default mode. */
+  @Test
+  void refusesAnActivatedSocketThatAllUsersCanOpen() throws IOException {
+    String activate =
+        """
+        import os, socket, sys
+        listener = socket.socket(socket.AF_UNIX)
+        listener.bind(sys.argv[1])
+        listener.listen()
+        os.chmod(sys.argv[1], 0o666)
+        os.dup2(listener.fileno(), 3)
+        os.set_inheritable(3, True)
+        os.environ.update(LISTEN_PID=str(os.getpid()), LISTEN_FDS="1")
+        os.execvp(sys.argv[2], sys.argv[2:])
+        """;
+    // Unlike the test's own directory, everyone can enter this one.
+    Path socket = Path.of("/dev/shm", "intarsia-" + UUID.randomUUID());
+    try {
+      Cli.Outcome outcome =
+          Cli.end(cli.start(List.of("python3", "-c", activate, socket.toString()), "nbd", "disk"));
+      assertThat(outcome.status()).isEqualTo(1);
+      assertThat(outcome.err()).contains("SocketMode=0600", "--insecure");
+    } finally {
+      Files.deleteIfExists(socket);
+    }
   }
 
   @Test

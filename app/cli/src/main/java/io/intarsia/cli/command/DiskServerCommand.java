@@ -13,6 +13,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.AutoCommits;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveWatch;
@@ -82,7 +83,7 @@ public abstract class DiskServerCommand extends LibraryCommand {
   private final Argument<Path> authority =
       fileOption("--tls-ca", "Accept only clients with a certificate signed by this CA (PEM).");
   private final Argument<Boolean> insecure =
-      flag("--insecure", "Allow connections from other hosts without TLS.");
+      flag("--insecure", "Allow connections from other hosts without TLS, or a socket that all local users can open.");
   private final String listenOption;
   private final Argument<ListenAddress> listen;
   private IoAction beforeStop = () -> {};
@@ -274,7 +275,7 @@ public abstract class DiskServerCommand extends LibraryCommand {
     ListenAddress address = new ListenAddress(listener.getLocalAddress());
     checkAddress(address);
     if (identity == null && !insecure.get()) {
-      warnIfOpenToAllUsers(address);
+      checkLocalAccess(address);
     }
     try (NbdServer server = NbdServer.start(listener, offered, clients, identity, program::note)) {
       SystemdReadiness.report(program.streams().environment());
@@ -294,16 +295,16 @@ public abstract class DiskServerCommand extends LibraryCommand {
     }
   }
 
-  /** Warns if every local user can read and write the disks. */
-  private void warnIfOpenToAllUsers(ListenAddress address) throws IOException {
+  /** A TCP port is the user's choice, but systemd opens a Unix socket to everyone by default. */
+  private void checkLocalAccess(ListenAddress address) throws IOException {
     if (address.isOpenToAllUsers()) {
-      program.note(
-          "any user on this host can connect to "
-              + address
-              + " and access all exported disks; "
-              + (address.isUnix()
-                  ? "set SocketMode=0600 in the systemd socket unit"
-                  : "use a Unix socket to restrict access to yourself"));
+      String danger =
+          "any user on this host can connect to " + address + " and access all exported disks; ";
+      if (address.isUnix()) {
+        throw new LibraryException(
+            danger + "set SocketMode=0600 in the systemd socket unit, or add --insecure");
+      }
+      program.note(danger + "use a Unix socket to restrict access to yourself");
     }
   }
 
