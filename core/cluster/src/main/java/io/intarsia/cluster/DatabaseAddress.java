@@ -12,6 +12,7 @@ import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ record DatabaseAddress(String jdbc, @Nullable String user, @Nullable String pass
 
   /** A list of hosts with a socket's directory, an abstract socket, or libpq's default socket. */
   private static final Pattern SOCKET = Pattern.compile("(?:^|,)(?:[/@:,]|$)");
+
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)(?:localhost|127(?:\\.\\d{1,3}){3}|\\[::1])(?::\\d+)?");
 
   /** Throws {@link ClusterException} if the text is not such a URL, or cannot be obeyed. */
   static DatabaseAddress parse(
@@ -57,8 +61,9 @@ record DatabaseAddress(String jdbc, @Nullable String user, @Nullable String pass
       throw new ClusterException(
           "database.url names a Unix socket, which is not supported; use a host name, as in postgresql://localhost/DATABASE");
     }
+    boolean isLocal = Stream.of(hosts.split(",", -1)).allMatch(LOOPBACK.asMatchPredicate());
     StringJoiner options = new StringJoiner("&", "?", "").setEmptyValue("");
-    DriverOptions.translate(others, environment, warnings)
+    DriverOptions.translate(others, isLocal, environment, warnings)
         .forEach((name, value) ->
             options.add(name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
     String location = server == null ? parts.group(4) : "//" + server;

@@ -59,6 +59,18 @@ class ClusterSettingsTest {
   }
 
   @Test
+  void requiresTlsByDefaultUnlessAllServersAreLocal() throws IOException {
+    for (String hosts : List.of("db", "10.0.0.5:5432", "localhost,db", "127.0.0.1.example.org")) {
+      String url = "postgresql://" + hosts + "/images";
+      assertThat(read(url, "").database()).isEqualTo("jdbc:" + url + "?sslmode=require");
+      assertThat(read(url + "?sslmode=prefer", "").database())
+          .isEqualTo("jdbc:" + url + "?sslmode=prefer");
+    }
+    String local = "postgresql://localhost,127.0.0.2:5433,[::1]/images";
+    assertThat(read(local, "").database()).isEqualTo("jdbc:" + local);
+  }
+
+  @Test
   void usesPathStyleForCustomEndpointUnlessDisabled() throws IOException {
     Path file = directory.resolve("cluster.toml");
     String customEndpoint = ", endpoint = \"https://s3.example.org\"";

@@ -41,7 +41,10 @@ final class DatabaseErrors {
         : UnavailableException.refusal(
             "database error: "
                 + reason(e)
-                + (isConnecting(e) ? "; check [database] in the cluster file" : ""),
+                + (isConnecting(e) ? "; check [database] in the cluster file" : "")
+                + (REJECTED.equals(e.getSQLState())
+                    ? ". A server on another host needs TLS, unless database.url has sslmode=prefer"
+                    : ""),
             e);
   }
 

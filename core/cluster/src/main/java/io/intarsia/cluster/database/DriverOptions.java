@@ -96,16 +96,21 @@ public final class DriverOptions {
 
   /**
    * Takes a URL's parameters, which override the environment and may also have the driver's names.
+   *
+   * @param isLocal whether all servers are on this host, so that TLS is optional by default
    */
   public static Map<String, String> translate(
-      Map<String, String> parameters, Map<String, String> environment, Consumer<String> warnings)
+      Map<String, String> parameters,
+      boolean isLocal,
+      Map<String, String> environment,
+      Consumer<String> warnings)
       throws ClusterException {
     DriverOptions result = new DriverOptions(parameters, environment);
     result.dropUnknown(warnings);
     for (Setting setting : SETTINGS) {
       result.resolve(setting);
     }
-    result.chooseMode(parameters);
+    result.chooseMode(parameters, isLocal ? "prefer" : "require");
     result.chooseClientCertificate();
     result.limitVersions();
     return result.options;
@@ -154,8 +159,8 @@ public final class DriverOptions {
     }
   }
 
-  private void chooseMode(Map<String, String> parameters) throws ClusterException {
-    String mode = requestedMode(parameters);
+  private void chooseMode(Map<String, String> parameters, String defaultMode) throws ClusterException {
+    String mode = requestedMode(parameters, defaultMode);
     boolean isOptional = MODES.indexOf(mode) < MODES.indexOf("require");
     if (isOptional && "direct".equals(options.get("sslNegotiation"))) {
       throw new ClusterException("sslnegotiation=direct needs sslmode=require or stronger");
@@ -179,7 +184,7 @@ public final class DriverOptions {
     }
   }
 
-  private String requestedMode(Map<String, String> parameters) {
+  private String requestedMode(Map<String, String> parameters, String defaultMode) {
     String mode = options.get("sslmode");
     if (mode != null && parameters.containsKey("sslmode")) {
       return mode;
@@ -192,7 +197,7 @@ public final class DriverOptions {
       return "require";
     }
     return Objects.requireNonNullElse(
-        mode, "system".equals(options.get("sslrootcert")) ? "verify-full" : "prefer");
+        mode, "system".equals(options.get("sslrootcert")) ? "verify-full" : defaultMode);
   }
 
   /** For the driver, {@code ssl=true} is stricter than for libpq. */
