@@ -83,7 +83,9 @@ public abstract class DiskServerCommand extends LibraryCommand {
   private final Argument<Path> authority =
       fileOption("--tls-ca", "Accept only clients with a certificate signed by this CA (PEM).");
   private final Argument<Boolean> insecure =
-      flag("--insecure", "Allow connections from other hosts without TLS, or a socket that all local users can open.");
+      flag(
+          "--insecure",
+          "Allow connections from other hosts without TLS, or a socket that all local users can open.");
   private final String listenOption;
   private final Argument<ListenAddress> listen;
   private IoAction beforeStop = () -> {};

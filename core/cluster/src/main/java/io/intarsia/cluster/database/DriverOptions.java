@@ -159,7 +159,8 @@ public final class DriverOptions {
     }
   }
 
-  private void chooseMode(Map<String, String> parameters, String defaultMode) throws ClusterException {
+  private void chooseMode(Map<String, String> parameters, String defaultMode)
+      throws ClusterException {
     String mode = requestedMode(parameters, defaultMode);
     boolean isOptional = MODES.indexOf(mode) < MODES.indexOf("require");
     if (isOptional && "direct".equals(options.get("sslNegotiation"))) {

@@ -20,7 +20,7 @@ record Connection(GuestSetup setup, ControlServer control) {
     GuestCommand command =
         Objects.requireNonNullElse(request.command(), GuestCommand.of(List.of()));
     while (true) {
-      AttachedSsh attached = session.ssh().start(command);
+      AttachedSsh attached = session.ssh().start(command, null);
       int status =
           attached.finish(session.await(attached.ssh(), control::isStopRequested), setup.notes());
       if (status != Ssh.CONNECTION_LOST) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +112,29 @@ public record GuestCommand(
     return !foregroundGroup.equals("-1") && !foregroundGroup.equals(group);
   }
 
-  /** The script for {@code /bin/sh} that becomes the command. */
-  String script() {
+  /** The content of the file from which {@link #script} takes the variables. */
+  String exports() {
+    return variables.stream()
+        .map(each -> "export " + ShellQuoting.of(each) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * The script for {@code /bin/sh} that becomes the command. It is an argument of ssh, which all
+   * users of the host can see, so it does not contain the variables.
+   *
+   * @param exportsFile has {@link #exports} in the guest, and is deleted; null if there are none
+   */
+  String script(@Nullable String exportsFile) {
+    if (exportsFile == null) {
+      return scriptWith("");
+    }
+    return "INTARSIA_EXPORTS=$(cat %1$s && rm %1$s) || exit 125\nexport INTARSIA_EXPORTS\n"
+            .formatted(ShellQuoting.of(exportsFile))
+        + scriptWith("eval \"unset INTARSIA_EXPORTS; $INTARSIA_EXPORTS\"\n");
+  }
+
+  private String scriptWith(String exports) {
     StringBuilder script = new StringBuilder();
     if (directory != null) {
       script.append("set -- ").append(ShellQuoting.of(directory)).append('\n');
@@ -123,8 +145,7 @@ public record GuestCommand(
           """);
     }
     script.append(words.size() > 1 ? CHOOSE_SHELL : "shell=$SHELL\n").append("set -- \"$shell\"\n");
-    variables.forEach(each -> script.append("export ").append(ShellQuoting.of(each)).append('\n'));
-    script.append("exec \"$1\" ");
+    script.append(exports).append("exec \"$1\" ");
     if (words.isEmpty()) {
       script.append("-l");
     } else {
@@ -138,8 +159,8 @@ public record GuestCommand(
   }
 
   /** The same for a command that {@link #interruptScript} can end. {@code id} is alphanumeric. */
-  String interruptibleScript(String id) {
-    return "id=" + id + "\n" + REGISTER + script();
+  String interruptibleScript(String id, @Nullable String exportsFile) {
+    return "id=" + id + "\n" + REGISTER + script(exportsFile);
   }
 
   /** Sends SIGINT to a command's process group, and stronger signals if that does not end it. */

@@ -115,12 +115,17 @@ public final class RunningVm {
    */
   public int attach(GuestCommand command) throws IOException {
     Ssh ssh = awaitLogin();
+    String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+    String exportsFile = command.variables().isEmpty() ? null : "/run/intarsia/exports." + id;
+    if (exportsFile != null) {
+      ssh.writePrivately(exportsFile, command.exports());
+    }
     if (command.needsTerminal()) {
-      AttachedSsh attached = ssh.start(command); // its terminal passes on Ctrl-C and hangups
+      // Its terminal passes on Ctrl-C and hangups.
+      AttachedSsh attached = ssh.start(command, exportsFile);
       return attached.finish(await(attached.ssh()), notes);
     }
-    String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-    AttachedSsh attached = ssh.startIgnoringSignals(command.interruptibleScript(id));
+    AttachedSsh attached = ssh.startIgnoringSignals(command.interruptibleScript(id, exportsFile));
     try {
       return attached.finish(attached.ssh().waitFor(), notes);
     } catch (InterruptedException e) {

@@ -3,7 +3,9 @@ package io.intarsia.boot.login;
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
 import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,12 +62,30 @@ record Ssh(Path directory, int port, Duration timeout) {
     return new Ssh(scratch.path(), Integer.parseInt(forward.group(1)), timeout);
   }
 
-  /** Starts a command or a shell on this process's standard streams. */
-  AttachedSsh start(GuestCommand command) throws IOException {
+  /** Writes a file in the guest that only root can read. */
+  void writePrivately(String file, String text) throws IOException {
+    String script = "umask 077 && cat >" + ShellQuoting.of(file);
+    List<String> arguments = List.of("-T", "--", DESTINATION, LoginShell.command(script));
+    Process ssh = Programs.start(program(STOP_WITH_PARENT, "ssh", CONNECT_SECONDS, arguments));
+    try {
+      if (HostProgram.await(ssh, text, timeout.plusSeconds(CONNECT_SECONDS)).status() != 0) {
+        throw new LibraryException("cannot write " + file + " in the guest");
+      }
+    } catch (TimeoutException e) {
+      throw new LibraryException("the guest did not answer on SSH", e);
+    }
+  }
+
+  /**
+   * Starts a command or a shell on this process's standard streams.
+   *
+   * @param exportsFile as in {@link GuestCommand#script}
+   */
+  AttachedSsh start(GuestCommand command, @Nullable String exportsFile) throws IOException {
     List<String> arguments =
         new ArrayList<>(List.of(command.needsTerminal() ? "-tt" : "-T", "--", DESTINATION));
     if (!command.isPlainShell()) {
-      arguments.add(LoginShell.command(command.script()));
+      arguments.add(LoginShell.command(command.script(exportsFile)));
     }
     return AttachedSsh.start(program(STOP_WITH_PARENT, "ssh", CONNECT_SECONDS, arguments));
   }

@@ -23,9 +23,22 @@ class GuestCommandTest {
 
   @TempDir Path directory;
 
-  private static Outcome run(String shell, GuestCommand command) throws IOException {
-    return HostProgram.attempt(
-        List.of("env", "SHELL=" + shell, shell, "-c", LoginShell.command(command.script())));
+  private Outcome run(String shell, GuestCommand command) throws IOException {
+    Path exports = Files.writeString(directory.resolve("exports"), command.exports());
+    String script = LoginShell.command(command.script(exports.toString()));
+    Outcome outcome = HostProgram.attempt(List.of("env", "SHELL=" + shell, shell, "-c", script));
+    assertThat(exports).doesNotExist();
+    return outcome;
+  }
+
+  @Test
+  @Tag("root")
+  @Needs(Privilege.OTHER_USERS)
+  void passesVariablesToAnotherUserButNotInArguments() throws IOException {
+    List<String> words = List.of("echo \"$TOKEN$INTARSIA_EXPORTS\"");
+    GuestCommand command = new GuestCommand(words, null, "nobody", List.of("TOKEN=sesame"), null);
+    assertThat(run("dash", command).output()).isEqualTo("sesame");
+    assertThat(command.interruptibleScript("id", "exports")).doesNotContain("sesame");
   }
 
   @ParameterizedTest
@@ -61,7 +74,7 @@ class GuestCommandTest {
   @Needs(Privilege.OTHER_USERS)
   void letsAnotherUserOpenItsPipesByName() throws IOException {
     List<String> words = List.of("cat /dev/stdin >/dev/stdout; echo error >/dev/stderr");
-    String script = new GuestCommand(words, null, "nobody", List.of(), null).script();
+    String script = new GuestCommand(words, null, "nobody", List.of(), null).script(null);
     String pipes = "{ echo input | sh -c \"$0\" | cat; } 2>&1 | sort";
     assertThat(HostProgram.attempt(List.of("sh", "-c", pipes, script)).output())
         .isEqualTo("error\ninput");
