@@ -385,6 +385,7 @@ class MirrorInPlaceTest {
     }
     qemuIo("read -P 7 4k 4k");
     assertThat(run(0, "--store ~/mirror live").text()).contains("old@1");
+    run(0, "unprotect old@1"); // gc has protected it
     assertThat(run(0, "live").err()).contains("intarsia protect old@1");
   }
 
