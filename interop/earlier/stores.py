@@ -432,6 +432,13 @@ def trust(store):
     store.expect('checkout kept OUT --original', 'log --json')
 
 
+@fixture('17', '78b3fd00c')
+def zeroed_ranges(store):
+    store.publish_deleted_data()
+    store.has('service/zeroed/*')
+    store.expect('publish --json')
+
+
 def write(name, builds):
     commit, fill = FIXTURES[name]
     program = builds / commit / 'intarsia'

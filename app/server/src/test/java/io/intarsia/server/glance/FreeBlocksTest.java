@@ -45,8 +45,8 @@ import tools.jackson.databind.json.JsonMapper;
 class FreeBlocksTest {
   private static final String KEY = "DELETED-KEY";
   private static final String ADMIN = "ops:admin";
-  private static final Path ARCHIVE =
-      Path.of("../../interop/src/test/resources/stores/13-published.tar.gz").toAbsolutePath();
+  private static final Path ARCHIVES =
+      Path.of("../../interop/src/test/resources/stores").toAbsolutePath();
 
   @TempDir Path directory;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -58,7 +58,7 @@ class FreeBlocksTest {
 
   @BeforeEach
   void unpack() throws Exception {
-    shell("tar --no-same-owner -xf '%s'".formatted(ARCHIVE));
+    shell("tar --no-same-owner -xf '%s/13-published.tar.gz'".formatted(ARCHIVES));
     try (var library = Libraries.open(directory.resolve("store"));
         ByteSource disk = library.openDisk(ImageReference.parse("web@1"), 0)) {
       exact = disk.read(0, (int) disk.size());
@@ -94,13 +94,7 @@ class FreeBlocksTest {
     }
     assertThat(anonymous(raw("web", 2))).isEqualTo(exact);
     assertThat(inCloud("web", 2)).isEqualTo(exact);
-    for (var each : served.properties()) {
-      String path = each.getKey();
-      assertThat(hash("SHA-256", loggedIn(path))).as(path).isEqualTo(each.getValue().asString());
-      if (path.matches("/files/(web|link-).*")) {
-        assertThat(anonymous(path)).as(path).isEqualTo(loggedIn(path));
-      }
-    }
+    assertServes(served);
   }
 
   @Test
@@ -233,6 +227,27 @@ class FreeBlocksTest {
       start(each.getKey());
       assertThat(hashedInCloud("web", 4)).isEqualTo(each.getValue());
       assertThat(inCloud("web", 2)).isEqualTo(exact);
+    }
+  }
+
+  /** Users pin these digests. If this test fails, fix the code and not the test. */
+  @Test
+  void zeroedFilesKeepTheirBytesInLaterReleases() throws Exception {
+    shell("mkdir 17; tar --no-same-owner -xf '%s/17.tar.gz' -C 17".formatted(ARCHIVES));
+    shell("rm -r 17/store/service/stable");
+    cloud.close();
+    start("17/store");
+    assertServes(JsonMapper.shared().readTree(directory.resolve("17/served.json")));
+  }
+
+  /** Takes the SHA-256 of each path, as the build that wrote the store served it. */
+  private void assertServes(JsonNode served) throws Exception {
+    for (var each : served.properties()) {
+      String path = each.getKey();
+      assertThat(hash("SHA-256", loggedIn(path))).as(path).isEqualTo(each.getValue().asString());
+      if (path.matches("/files/(web|link-).*")) {
+        assertThat(anonymous(path)).as(path).isEqualTo(loggedIn(path));
+      }
     }
   }
 
