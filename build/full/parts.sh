@@ -96,6 +96,11 @@ boot_debian() {
   interop/boot/debian.sh "$scratch/disks"
 }
 
+boot_host_keys() {
+  once disks interop/boot/disks.sh
+  interop/boot/host-keys.sh "$scratch/disks/plain-bios.raw"
+}
+
 boot_migration() {
   once foreign-disks interop/boot/foreign-disks.sh
   interop/boot/migration.sh "$scratch/foreign-disks"
@@ -327,6 +332,8 @@ for builder in mkosi vmdb2; do
 done
 
 part boot/debian "$bootstrap systemd:systemctl" 'program interop/boot/disks.sh interop/boot/debian.sh' 'program boot_debian'
+part boot/host-keys "$bootstrap systemd:systemctl openssh-client:ssh python3:python3" \
+  'program interop/boot/disks.sh interop/boot/host-keys.sh' 'program boot_host_keys'
 part boot/daily "$bootstrap virtiofsd cpio:cpio jq:jq procps:ps rsync:rsync" 'program interop/boot/small-disk.sh interop/boot/daily.sh' 'program interop/boot/daily.sh'
 part boot/migration "$bootstrap jq:jq" 'program interop/boot/foreign-disks.sh interop/boot/migration.sh docs/guides/edit.md' 'program boot_migration'
 part boot/virt-v2v "$bootstrap jq:jq virt-v2v:virt-v2v-in-place kmod:depmod" \

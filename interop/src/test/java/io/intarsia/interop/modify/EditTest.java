@@ -153,14 +153,72 @@ class EditTest {
         .contains("does not include the changes in child@2", "'intarsia default child@2'");
   }
 
-  @Test
-  void warnsOnlyOfTheEditThatCreatesHostKeys() {
-    checkInShellImage("keyed");
+  @ParameterizedTest
+  @CsvSource({
+    "ext2, 16, mke2fs -q -t ext2",
+    "xfs, 48, mkfs.xfs -qf --unsupported -d agcount=2",
+    "btrfs, 120, mkfs.btrfs -qf",
+  })
+  void leavesNoByteOfNewHostKeys(String type, int megabytes, String make) throws IOException {
+    String image = "keys-" + type;
+    Path disk = directory.resolve(image);
+    Tool.script(directory, "truncate -s " + megabytes + "M " + image + "; " + make + " " + image);
+    cli.good("checkin", disk, image);
     String create =
-        "mkdir etc/ssh; cd etc/ssh; echo key | tee ssh_host_rsa_key >ssh_host_rsa_key.pub";
-    assertThat(cli.run("edit", "keyed", "--", "sh", "-c", create).err())
-        .contains("clones of keyed@2 will share: /etc/ssh/ssh_host_rsa_key;");
-    assertThat(cli.json("edit", "keyed", "--", "touch", "etc/a").path("warnings")).isEmpty();
+        """
+        mkdir -p etc/ssh; cd etc/ssh
+        seq -f secret%g 40 >ssh_host_ed25519_key; seq -f secret%g 400 >ssh_host_rsa_key
+        echo public >ssh_host_rsa_key.pub; echo setting=1 >sshd_config; sync ssh_* ../..
+        """;
+    assertThat(cli.run("edit", image, "--", "sh", "-ec", create).err())
+        .contains("removed the new SSH host keys")
+        .doesNotContain("will share");
+    assertThat(sshFiles(image)).containsExactly("sshd_config");
+    cli.good("checkout", image, disk);
+    assertThat(Tool.run("grep", "-aoE", "secret[0-9]+|setting=1", disk).text())
+        .contains("setting")
+        .doesNotContain("secret");
+  }
+
+  @Test
+  void keepsDeliberateHostKeysAndGeneratesTheOthersAtBoot() throws Exception {
+    checkInShellImage("keyed");
+    String unit =
+        "keyed:/etc/systemd/system/multi-user.target.wants/generate-ssh-host-keys.service";
+    String install =
+        "mkdir etc/ssh lib/systemd; touch usr/sbin/sshd lib/systemd/systemd; echo 1 >etc/ssh/ssh_host_rsa_key";
+    assertThat(
+            cli.json("edit", "keyed", "--keep-host-keys", "--", "sh", "-c", install)
+                .path("warnings"))
+        .isEmpty();
+    cli.good("edit", "keyed", "--", "sh", "-c", "cd etc/ssh; touch *; echo 2 >ssh_host_ecdsa_key");
+    assertThat(sshFiles("keyed")).containsExactly("ssh_host_rsa_key");
+    assertThat(cli.good("cat", "keyed:/etc/ssh/ssh_host_rsa_key")).asString().isEqualTo("1\n");
+    assertThat(cli.run("cat", unit).status()).isNotZero();
+
+    Path point = Files.createDirectory(directory.resolve("keyed.point"));
+    Cli.Running running = mounted("keyed", point, "--rw");
+    Files.writeString(point.resolve("etc/ssh/ssh_host_rsa_key"), "replaced");
+    cli.good("commit", "keyed", "keyed");
+    assertThat(sshFiles("keyed")).isEmpty();
+    assertThat(cli.good("cat", unit)).asString().contains("ssh-keygen -A");
+    Files.writeString(point.resolve("etc/ssh/ssh_host_ecdsa_key"), "added");
+    cli.good("umount", point);
+    assertThat(Cli.end(running).status()).isZero();
+    String sha256 =
+        cli.json("ls", "keyed@2:/etc/ssh/ssh_host_rsa_key").get(0).get("sha256").asString();
+    cli.good("put", "keyed:/etc/ssh/ssh_host_dsa_key", sha256);
+    cli.good("commit", "keyed", "keyed");
+    cli.good("discard", "keyed");
+    assertThat(sshFiles("keyed")).containsExactly("ssh_host_dsa_key");
+  }
+
+  private static List<String> sshFiles(String image) {
+    return cli.json("ls", image + ":/etc/ssh")
+        .valueStream()
+        .skip(1)
+        .map(file -> file.get("path").asString().substring("/etc/ssh/".length()))
+        .toList();
   }
 
   @Test

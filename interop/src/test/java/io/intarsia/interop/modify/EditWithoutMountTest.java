@@ -11,6 +11,7 @@ import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,19 @@ class EditWithoutMountTest {
     assertThat(cli.good("cat", "child:/{}")).isEqualTo("new\n".getBytes(UTF_8));
     assertThat(cli.json("show", "child").get("derivedFrom").asString()).isEqualTo("web@1");
     assertThat(cli.json("versions", "web")).hasSize(1);
+  }
+
+  @Test
+  void refusesNewHostKeysUnlessTheyAreWanted() throws IOException {
+    String write = "write " + directory.resolve("new") + " ssh_host_rsa_key";
+    Path steps =
+        Files.write(
+            directory.resolve("steps"), List.of("mkdir etc", "mkdir etc/ssh", "cd etc/ssh", write));
+    cli.refused(
+        "would share: /etc/ssh/ssh_host_rsa_key.", edit("web", "debugfs -wf " + steps + " $1"));
+    cli.good("edit", "web", "--no-mount", "--keep-host-keys", "--", "debugfs", "-wf", steps, "{}");
+    cli.good(edit("web", "debugfs -wR 'mkdir srv' $1"));
+    assertThat(cli.good("cat", "web@3:/etc/ssh/ssh_host_rsa_key")).asString().isEqualTo("new\n");
   }
 
   @Test

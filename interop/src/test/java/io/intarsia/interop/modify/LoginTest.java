@@ -96,6 +96,9 @@ class LoginTest {
         .containsOnlyOnce("no SSH host keys")
         .contains("'anna' is locked")
         .doesNotContain("'root' is locked");
+    assertThat(warnings("mkdir -p lib/systemd; touch lib/systemd/systemd"))
+        .doesNotContain("host keys");
+    cli.good("cat", "sshd:/etc/systemd/system/generate-ssh-host-keys.service");
     assertThat(warnings("cd etc/ssh; echo UsePAM yes >sshd_config; touch ssh_host_rsa_key"))
         .doesNotContain("is locked", "host keys");
     assertThat(warnings("echo 'usepam = no' >etc/ssh/sshd_config.d/first.conf"))

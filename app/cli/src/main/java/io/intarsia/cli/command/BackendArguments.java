@@ -43,6 +43,14 @@ public final class BackendArguments {
     };
   }
 
+  /** {@code --keep-host-keys}, a flag. */
+  public static OptionSpec.Builder keepHostKeys() {
+    return OptionSpec.builder("--keep-host-keys")
+        .description(
+            "Keep new SSH host keys, which all clones will then share. By default they are removed, and each"
+                + " VM generates its own.");
+  }
+
   /** {@code --env}, for a list of strings. */
   public static OptionSpec.Builder variables() {
     return OptionSpec.builder("--env")

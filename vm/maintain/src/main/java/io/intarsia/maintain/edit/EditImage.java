@@ -18,6 +18,7 @@ import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.grow.DiskGrowth;
 import io.intarsia.maintain.mount.ServedSystem;
 import io.intarsia.maintain.system.EditedSystem;
+import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
@@ -141,11 +142,15 @@ public final class EditImage {
         systems.open(live, new Systems.Scope(request.part(), false, layout, inside, List.of()));
     try (system) {
       system.notes().forEach(notes);
+      HostKeys hostKeys = new HostKeys(system.files());
       if (!request.command().isEmpty()) {
         EditRequest.requireSuccess(
             inside
                 ? system.runCommand(request.command(), request.redirectsOutput())
                 : ServedSystem.run(system, live, request.command(), request.redirectsOutput()));
+      }
+      if (!request.keepsHostKeys()) {
+        hostKeys.removeNew(notes);
       }
       for (Login login : request.logins()) {
         login.addTo(system.files(), notes);

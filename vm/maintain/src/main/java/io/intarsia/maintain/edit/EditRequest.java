@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the image to add the version to; null for the image that is edited
  * @param message for the version; null to describe the changes
  * @param keepDefault whether to keep the current default version
+ * @param keepsHostKeys whether new SSH host keys stay in the image
  * @param redirectsOutput whether to redirect the command's standard output to standard error
  */
 public record EditRequest(
@@ -29,6 +30,7 @@ public record EditRequest(
     @Nullable String target,
     @Nullable String message,
     boolean keepDefault,
+    boolean keepsHostKeys,
     boolean redirectsOutput) {
   public EditRequest {
     command = List.copyOf(command);
@@ -70,6 +72,7 @@ public record EditRequest(
         target,
         messageOrCommand(),
         keepDefault,
+        keepsHostKeys,
         redirectsOutput);
   }
 

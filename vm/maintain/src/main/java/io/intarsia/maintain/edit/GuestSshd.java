@@ -1,28 +1,21 @@
 package io.intarsia.maintain.edit;
 
 import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.system.KeyGenerator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The OpenSSH server of a mounted system. Its configuration is read only to give warnings. */
+/** The OpenSSH server of a mounted system. */
 record GuestSshd(ImageFiles root) {
   /** openSUSE keeps its defaults below /usr. */
   private static final List<String> CONFIGS =
       List.of("/etc/ssh/sshd_config", "/usr/etc/ssh/sshd_config");
 
-  /** What generates missing host keys at every boot on Fedora and RHEL, Arch, SUSE and Alpine. */
-  private static final List<String> KEY_GENERATORS =
-      List.of(
-          "/usr/lib/systemd/system/sshd-keygen@.service",
-          "/usr/lib/systemd/system/sshdgenkeys.service",
-          "/usr/sbin/sshd-gen-keys-start",
-          "/etc/init.d/sshd");
-
   boolean isInstalled() throws IOException {
-    return root.isFile("/usr/sbin/sshd") || root.isFile("/usr/bin/sshd");
+    return new KeyGenerator(root).hasSshd();
   }
 
   boolean usesPam() throws IOException {
@@ -30,12 +23,9 @@ record GuestSshd(ImageFiles root) {
   }
 
   boolean lacksHostKeys() throws IOException {
-    for (String generator : KEY_GENERATORS) {
-      if (root.isFile(generator)) {
-        return false;
-      }
-    }
-    return list("/etc/ssh", "ssh_host_.*_key").isEmpty() && option("hostkey").isEmpty();
+    return !new KeyGenerator(root).exists()
+        && list("/etc/ssh", "ssh_host_.*_key").isEmpty()
+        && option("hostkey").isEmpty();
   }
 
   /** The first value counts, and distributions include their drop-ins at the top. */

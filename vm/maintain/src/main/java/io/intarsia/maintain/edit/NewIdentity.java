@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Finds the SSH host keys and machine IDs that an edit has created, which all clones would share.
- * It compares the stored versions, so it also covers edits without a mount.
+ * Finds the machine IDs that an edit has created, which all clones would share. It compares the
+ * stored versions, so it also covers edits without a mount.
  */
 public record NewIdentity(Library library) {
   private static final int ID_DIGITS = 32;
@@ -24,30 +22,15 @@ public record NewIdentity(Library library) {
   /** Never fails, because the version has already been stored. */
   public List<String> warnings(CheckInResult result) {
     ImageReference version = new ImageReference(result.image(), result.version());
-    return Stream.concat(
-            warning(
-                version,
-                "SSH host keys",
-                each -> hashes(each, ".*/ssh_host_\\w+_key", 1, "/etc/ssh")),
-            warning(
-                version,
-                "a machine ID",
-                each ->
-                    hashes(each, ".*", ID_DIGITS, "/etc/machine-id", "/var/lib/dbus/machine-id")))
-        .toList();
-  }
-
-  private Stream<String> warning(
-      ImageReference version, String what, Function<String, Map<String, String>> search) {
-    Map<String, String> files = search.apply(version.toString());
+    Map<String, String> files = hashes(version.toString());
     if (!files.isEmpty()) {
-      parent(version).forEach(parent -> files.values().removeAll(search.apply(parent).values()));
+      parent(version).forEach(parent -> files.values().removeAll(hashes(parent).values()));
     }
     return files.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            "the edit has created %s, which all clones of %s will share: %s; undo that in another edit, for example with virt-sysprep"
-                .formatted(what, version, String.join(", ", files.keySet())));
+        ? List.of()
+        : List.of(
+            "the edit has created a machine ID, which all clones of %s will share: %s; undo that in another edit, for example with virt-sysprep"
+                .formatted(version, String.join(", ", files.keySet())));
   }
 
   private List<String> parent(ImageReference version) {
@@ -59,18 +42,17 @@ public record NewIdentity(Library library) {
     }
   }
 
-  /** The hashes of the matching files at or in some locations, by path. */
-  private Map<String, String> hashes(
-      String version, String pattern, int minBytes, String... locations) {
+  /** The hashes of the files that have an ID, by path. */
+  private Map<String, String> hashes(String version) {
     Map<String, String> hashes = new TreeMap<>();
-    for (String location : locations) {
+    for (String location : List.of("/etc/machine-id", "/var/lib/dbus/machine-id")) {
       try {
         library.ls(
             PathReference.parse(version + ":" + location),
             false,
             file -> {
               String path = new String(file.path(), StandardCharsets.UTF_8);
-              if (file.size() >= minBytes && path.matches(pattern)) {
+              if (file.size() >= ID_DIGITS) {
                 hashes.put(path, Objects.requireNonNullElse(file.sha256(), ""));
               }
             });

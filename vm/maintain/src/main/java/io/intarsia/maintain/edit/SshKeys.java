@@ -10,6 +10,7 @@ import io.intarsia.maintain.agent.Call;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.host.HostTool;
+import io.intarsia.maintain.system.KeyGenerator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,6 +93,10 @@ public record SshKeys(String user, List<String> lines) implements Login {
     GuestUser.write(root, file, all);
     restrict(root, directory, account, 0700);
     restrict(root, file, account, 0600);
+    GuestSshd sshd = new GuestSshd(root);
+    if (sshd.isInstalled() && sshd.lacksHostKeys()) {
+      new KeyGenerator(root).ensure();
+    }
   }
 
   @Override
@@ -105,7 +110,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
     }
     if (sshd.isInstalled() && sshd.lacksHostKeys()) {
       obstacles.add(
-          "the image has no SSH host keys, so sshd will not start unless they are generated at boot, which cloud-init does only if it finds a data source. To store keys that all copies of the image share, use: --chroot -- ssh-keygen -A");
+          "the image has no SSH host keys, so sshd will not start unless they are generated at boot, which cloud-init does only if it finds a data source. To store keys that all copies of the image share, use: --keep-host-keys --chroot -- ssh-keygen -A");
     }
     return obstacles;
   }

@@ -39,8 +39,12 @@ final class UnmountedEdit {
   @Nullable CheckInResult run(Progress progress) throws IOException {
     if (disks.size() == base.disks().size()) {
       BootGuard guard = BootGuard.of(List.copyOf(disks));
+      HostKeyGuard keys = request.keepsHostKeys() ? null : new HostKeyGuard(List.copyOf(disks));
       List<RangeList> written = runCommand();
       guard.requireStillBootable();
+      if (keys != null) {
+        keys.requireNoNewKeys();
+      }
       return commit(written, progress);
     }
     try (TemporaryImage clone =

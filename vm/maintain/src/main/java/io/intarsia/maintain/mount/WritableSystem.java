@@ -3,6 +3,7 @@ package io.intarsia.maintain.mount;
 import io.intarsia.boot.qemu.Cleanup;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.fuse.kernel.Mount;
+import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import java.io.Closeable;
@@ -18,19 +19,29 @@ public final class WritableSystem implements Closeable {
   private final OpenSystem system;
   private final Mount mount;
   private final Consumer<String> warnings;
+
+  /** Null if new keys stay. */
+  private final @Nullable HostKeys hostKeys;
+
   private boolean isClosed;
 
   private WritableSystem(
-      WritableDisk disk, OpenSystem system, Mount mount, Consumer<String> warnings) {
+      WritableDisk disk,
+      OpenSystem system,
+      Mount mount,
+      Consumer<String> warnings,
+      @Nullable HostKeys hostKeys) {
     this.disk = disk;
     this.system = system;
     this.mount = mount;
     this.warnings = warnings;
+    this.hostKeys = hostKeys;
   }
 
   /** A null {@code part} stands for all of the guest's file systems. */
   public static WritableSystem mount(
-      Systems systems, String live, @Nullable String part, Path directory) throws IOException {
+      Systems systems, String live, @Nullable String part, boolean keepsHostKeys, Path directory)
+      throws IOException {
     Consumer<String> warnings = systems.options().warnings();
     systems.images().beginEdit(live); // opening it first would count as a guest's use
     return Cleanup.orClose(cleanup -> {
@@ -38,10 +49,11 @@ public final class WritableSystem implements Closeable {
       OpenSystem system =
           cleanup.add(systems.open(live, new Systems.Scope(part, false, null, false, List.of())));
       system.notes().forEach(warnings);
+      HostKeys hostKeys = keepsHostKeys ? null : new HostKeys(system.files());
       Mount mount =
           ServedSystem.mount(
               system, live, directory, (path, e) -> warnings.accept(path + ": " + e.getMessage()));
-      WritableSystem writable = new WritableSystem(disk, system, mount, warnings);
+      WritableSystem writable = new WritableSystem(disk, system, mount, warnings, hostKeys);
       systems.images().beforeEachCommit(live, writable::sync);
       return writable;
     });
@@ -50,7 +62,14 @@ public final class WritableSystem implements Closeable {
   /** The back end caches writes, and the system's umount returns before they are saved. */
   private synchronized void sync() throws IOException {
     if (!isClosed) {
+      removeNewHostKeys();
       system.save();
+    }
+  }
+
+  private void removeNewHostKeys() throws IOException {
+    if (hostKeys != null) {
+      hostKeys.removeNew(warnings);
     }
   }
 
@@ -75,6 +94,7 @@ public final class WritableSystem implements Closeable {
     try (system) {
       mount.close();
       if (system.isChanged()) {
+        removeNewHostKeys();
         system.relabel(warnings);
       }
     } finally {

@@ -28,6 +28,7 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.merge.TreeMerge;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
+import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
@@ -181,6 +182,7 @@ public final class Rebase {
           systems.open(live.name(), Systems.Scope.forPackages(trees.common(), trees.theirs()));
       try (mounted) {
         requireMounted(trees, plan, mounted);
+        HostKeys hostKeys = new HostKeys(mounted.files());
         BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
         upgrade.beforeMerge(mounted);
         MergeApplier applier = new MergeApplier(trees.theirFiles());
@@ -188,9 +190,11 @@ public final class Rebase {
         packages = upgrade.run(mounted, steps.before(), request.upgradeOptions(), progress);
         applier.runWithoutReplacing(steps.after(), mounted.files(), progress);
         if (!request.dryRun()) {
+          Consumer<String> warn = warning -> progress.note(ours + ": " + warning);
+          hostKeys.restore(warn);
           boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
           mounted.requireBootable();
-          mounted.relabel(warning -> progress.note(ours + ": " + warning));
+          mounted.relabel(warn);
         }
       } finally {
         mounted.requireNoLostWrites();

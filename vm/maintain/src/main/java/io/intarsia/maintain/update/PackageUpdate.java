@@ -15,6 +15,7 @@ import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.PackageManagers;
+import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
 import io.intarsia.maintain.system.Systems;
@@ -90,10 +91,12 @@ public final class PackageUpdate {
       try (system;
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
         system.notes().forEach(warn);
+        HostKeys hostKeys = new HostKeys(system.files());
         script = new UpdateScript(directory, functions, warn);
         if (!install(version, script, request, progress)) {
           return new UpdateResult(script.pending(), script.keptBack(), null);
         }
+        hostKeys.restore(warn);
         system.requireBootable();
         system.relabel(warn);
       } finally {

@@ -105,7 +105,7 @@ install_loaders() {
 }
 
 upgrade() {
-  without_new_host_keys apt $(cat method) 3>&- &&
+  apt $(cat method) 3>&- &&
     { test ! -s kernels || dpkg --purge $(cat kernels) 3>&-; } &&
     install_loaders &&
     ! dpkg --audit | grep .

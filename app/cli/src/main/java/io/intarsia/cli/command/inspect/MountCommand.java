@@ -70,6 +70,7 @@ public final class MountCommand extends LibraryCommand {
               + " mount an existing live image, give live/NAME in place of the version.",
           "The image is opened in a small VM, with all file systems in its fstab. This needs no root.");
   private final Argument<BackendKind> backend = option(BackendArguments.backend());
+  private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
 
   private final Argument<Boolean> live =
       flag(
@@ -155,6 +156,7 @@ public final class MountCommand extends LibraryCommand {
         writable.get() && second.isAbsent(),
         "--rw requires an image, as in 'mount debian /mnt --rw'");
     refuseIf(!writable.get() && !backend.isAbsent(), "--backend requires --rw");
+    refuseIf(!writable.get() && keepHostKeys.get(), "--keep-host-keys requires --rw");
     refuseIf(writable.get() && !options.isAbsent(), "-o cannot be used with --rw");
     refuseIf(
         live.get() && !second.isAbsent(),
@@ -225,6 +227,7 @@ public final class MountCommand extends LibraryCommand {
                 program, library, images, backend.orNull(), List.of(), List.of()),
             first.get(),
             directory,
+            keepHostKeys.get(),
             mounted -> serve(mounted::awaitEnd, directory));
       }
       return ExitStatus.DONE;

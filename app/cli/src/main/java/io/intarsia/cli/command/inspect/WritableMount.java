@@ -47,9 +47,10 @@ record WritableMount(String live, @Nullable String part) {
   }
 
   /** Mounts the live image. On failure, a newly created one is discarded. */
-  private WritableSystem mount(Systems systems, Path directory, boolean isNew) throws IOException {
+  private WritableSystem mount(
+      Systems systems, Path directory, boolean keepsHostKeys, boolean isNew) throws IOException {
     try {
-      return WritableSystem.mount(systems, live, part, directory);
+      return WritableSystem.mount(systems, live, part, keepsHostKeys, directory);
     } catch (IOException | RuntimeException e) {
       if (isNew) {
         systems.images().discard(live);
@@ -69,10 +70,16 @@ record WritableMount(String live, @Nullable String part) {
   }
 
   /** Mounts, and lets {@code serving} wait until the directory is unmounted. */
-  static void run(Systems systems, String what, Path directory, IoConsumer<WritableSystem> serving)
+  static void run(
+      Systems systems,
+      String what,
+      Path directory,
+      boolean keepsHostKeys,
+      IoConsumer<WritableSystem> serving)
       throws IOException {
     try (WritableSystem mounted =
-        of(systems.images(), what).mount(systems, directory, !what.startsWith(LIVE))) {
+        of(systems.images(), what)
+            .mount(systems, directory, keepsHostKeys, !what.startsWith(LIVE))) {
       serving.accept(mounted);
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.cli.command.BackendArguments;
 import io.intarsia.cli.command.DiskServingCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -89,6 +90,7 @@ public final class EditCommand extends DiskServingCommand {
           "TEXT",
           "A message to store with the version. Default: the name of the program, and a hash of the command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all = flag("--all", "Edit all images.");
   private final Argument<ImageReference> derivedFrom =
@@ -251,6 +253,7 @@ public final class EditCommand extends DiskServingCommand {
             target.orNull(),
             message.orNull(),
             gate.pinsDefault(),
+            keepHostKeys.get(),
             program.json());
     try (LiveImages images = new LiveImages(library)) {
       EditImage edit = new EditImage(systems(library, images), program::note, gate::admit);

@@ -40,16 +40,3 @@ refresh() {
   cat /run/refresh.log
   test $refreshed = 0 && ! grep -q '^W: Failed to fetch' /run/refresh.log
 }
-
-# Runs a command. An upgrade of sshd generates missing host keys, which all clones would share.
-without_new_host_keys() {
-  test -e /usr/sbin/sshd || { "$@"; return; }
-  keys=$(echo /etc/ssh/ssh_host_*)
-  "$@" || return
-  for key in /etc/ssh/ssh_host_*; do
-    case " $keys " in
-      *" $key "*) ;;
-      *) rm -f "$key" ;;
-    esac
-  done
-}

@@ -153,7 +153,7 @@ purge_kernels() {
 }
 
 upgrade() {
-  without_new_host_keys apt dist-upgrade $added &&
+  apt dist-upgrade $added &&
     purge_kernels &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
