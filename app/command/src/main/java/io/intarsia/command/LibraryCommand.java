@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -204,6 +205,11 @@ public abstract class LibraryCommand extends Subcommand {
 
   protected LibraryServices open() throws IOException {
     return program.stores().open();
+  }
+
+  /** The library that {@link #run} was given. */
+  protected final LibraryServices library() {
+    return Objects.requireNonNull(opened);
   }
 
   /** Does the work and returns the exit status. */

@@ -283,6 +283,11 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public void checkKey() throws IOException {
+    workspaces.checkKey();
+  }
+
+  @Override
   public LocalServices forUser(Principal principal) {
     return new LocalLibrary(
         workspaces.forUser(new ImagePermissions(principal)), workspaces.reports());

@@ -71,6 +71,14 @@ public interface LocalServices extends LibraryServices {
 
   boolean isEncrypted() throws IOException;
 
+  /**
+   * Follows a key rotation, as every other call does, but reads only the key file.
+   *
+   * @throws io.intarsia.store.error.KeyException if the library's key was removed before a
+   *     rotation, and its source has no valid one
+   */
+  void checkKey() throws IOException;
+
   /** The files that services, such as the server, keep in the store. Only for administrators. */
   ServiceFiles serviceFiles() throws IOException;
 

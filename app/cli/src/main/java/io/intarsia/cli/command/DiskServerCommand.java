@@ -30,6 +30,7 @@ import io.intarsia.nbd.SystemdReadiness;
 import io.intarsia.nbd.SystemdSocket;
 import io.intarsia.nbd.TlsIdentity;
 import io.intarsia.store.session.StoreHost;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -283,7 +284,12 @@ public abstract class DiskServerCommand extends LibraryCommand {
       SystemdReadiness.report(program.streams().environment());
       if (!command.isAbsent()) {
         String first = exports.get().isEmpty() ? "" : exports.get().getFirst();
-        int status = CaptiveCommand.run(command.get(), address, first, identity != null);
+        int status =
+            KeyWatch.during(
+                program,
+                library(),
+                program::note,
+                () -> CaptiveCommand.run(command.get(), address, first, identity != null));
         if (status == ExitStatus.DONE && commitOnClose.get() && !server.awaitDisconnection()) {
           program.note("the command left a client connected, which may not have finished writing");
           return ExitStatus.FAILED;
@@ -291,9 +297,9 @@ public abstract class DiskServerCommand extends LibraryCommand {
         return status;
       }
       printAddresses(address, offered, identity != null);
-      Signals.await();
-      beforeStop.run();
-      return ExitStatus.DONE;
+      try (Closeable _ = beforeStop::run) {
+        return KeyWatch.await(program, library(), Signals::forever);
+      }
     }
   }
 

@@ -24,8 +24,9 @@ public final class Signals {
     void run() throws InterruptedException, IOException;
   }
 
-  public static void await() throws IOException {
-    await(() -> new CountDownLatch(1).await());
+  /** The {@link Waiting} that only a signal ends. */
+  public static void forever() throws InterruptedException {
+    new CountDownLatch(1).await();
   }
 
   /** Blocks until a signal arrives or {@code waiting} returns. */

@@ -82,6 +82,11 @@ public final class KeyInput implements KeySource {
     return secret(withRestOfKey(new String(typed)).toCharArray());
   }
 
+  @Override
+  public @Nullable Secret reread() throws IOException {
+    return configuredSecret();
+  }
+
   /** Otherwise, the second line of a pasted recovery key would go to the shell. */
   private String withRestOfKey(String firstLine) throws IOException {
     StringBuilder text = new StringBuilder(firstLine);

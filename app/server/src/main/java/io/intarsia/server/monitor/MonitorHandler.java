@@ -3,9 +3,12 @@ package io.intarsia.server.monitor;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.ImagePermissions;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.http.RefusedException;
 import io.intarsia.server.http.RequestGate;
 import io.intarsia.server.http.RequestMethod;
 import io.intarsia.server.http.ResponseBody;
+import io.intarsia.store.error.KeyException;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -56,6 +59,7 @@ public final class MonitorHandler extends Handler.Abstract {
     try {
       if (isHealth) {
         bucket.require(); // first, because opening the store would wait for the bucket
+        requireKey();
         library.settings();
         answer.type("text/plain");
         answer.write(
@@ -69,6 +73,16 @@ public final class MonitorHandler extends Handler.Abstract {
     }
     callback.succeeded();
     return true;
+  }
+
+  /** The error does not reveal where the key comes from. */
+  private void requireKey() throws IOException {
+    try {
+      LocalServices.of(library).checkKey();
+    } catch (KeyException e) {
+      throw new RefusedException(
+          Failure.Kind.BUSY, "the server's key was removed from the store; give it a valid key");
+    }
   }
 
   private byte[] metrics(Request request) throws IOException {

@@ -12,19 +12,24 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The unlocked keys of an encrypted store. Thread-safe. */
+/**
+ * The unlocked keys of an encrypted store. It follows rotations by other processes, and asks its
+ * source for another key if its own was removed. Thread-safe.
+ */
 public final class KeyRing implements StoreKeys {
   private final BlobStore raw;
   private final byte @Nullable [] storeId;
-  private final int slotId;
-  private final SlotKey slotKey;
   private final Fingerprints fingerprints;
+  private volatile Unlocked unlocked;
   private volatile Opened opened;
+  private volatile KeyReplacement replacement = new KeyReplacement(KeySource.NONE);
 
   /** The generation of the newest key file known to be durable. */
   private volatile long durableGeneration;
 
   record Opened(KeyFile file, byte[] master, KeySet set) {}
+
+  private record Unlocked(int slotId, SlotKey slotKey) {}
 
   enum Trust {
     /** Authenticated and unmodified. */
@@ -39,8 +44,7 @@ public final class KeyRing implements StoreKeys {
   KeyRing(BlobStore raw, byte @Nullable [] storeId, int slotId, SlotKey slotKey, Opened opened) {
     this.raw = raw;
     this.storeId = storeId;
-    this.slotId = slotId;
-    this.slotKey = slotKey;
+    this.unlocked = new Unlocked(slotId, slotKey);
     this.opened = opened;
     this.fingerprints =
         new KeyedFingerprints(opened.set().fingerprintKey(), opened.set().anchorKey());
@@ -55,6 +59,7 @@ public final class KeyRing implements StoreKeys {
     for (Secret secret : given.variants()) {
       KeyRing keys = copies.open((name, file) -> open(raw, storeId, name, file, secret));
       if (keys != null) {
+        keys.replacement = new KeyReplacement(source);
         return keys;
       }
     }
@@ -108,11 +113,16 @@ public final class KeyRing implements StoreKeys {
   }
 
   private byte @Nullable [] master(KeyFile file) {
-    KeySlot slot = file.slot(slotId);
-    return slot == null ? null : slotKey.unwrap(slot, file.storeId());
+    Unlocked own = unlocked;
+    KeySlot slot = file.slot(own.slotId);
+    return slot == null ? null : own.slotKey.unwrap(slot, file.storeId());
   }
 
-  /** Picks up changes by other processes; throws {@link KeyException} if our key was removed. */
+  /**
+   * Picks up changes by other processes.
+   *
+   * @throws KeyException if our key was removed, and its source has no valid one
+   */
   Opened reload() throws IOException {
     return reload(KeyCopies.forOpening(raw, storeId));
   }
@@ -129,8 +139,9 @@ public final class KeyRing implements StoreKeys {
           return master == null ? null : opened(name, file, master);
         });
     if (now == null) {
-      throw new KeyException(
-          "your key is no longer valid: it was removed with 'intarsia key remove'");
+      KeyRing other = replacement.unlock(raw);
+      unlocked = other.unlocked;
+      now = other.opened;
     }
     opened = now;
     return now;
@@ -148,11 +159,11 @@ public final class KeyRing implements StoreKeys {
   }
 
   int slotId() {
-    return slotId;
+    return unlocked.slotId;
   }
 
   SlotKey slotKey() {
-    return slotKey;
+    return unlocked.slotKey;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.intarsia.store.crypt;
 
 import io.intarsia.store.error.KeyException;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Supplies the key of a store; called only if the store is encrypted. */
 @FunctionalInterface
@@ -14,4 +15,11 @@ public interface KeySource {
 
   /** Throws {@link KeyException} if no key is available. */
   Secret secret() throws IOException;
+
+  /**
+   * Reads the key file or runs the key command again. Null if the key came from a prompt or a pipe.
+   */
+  default @Nullable Secret reread() throws IOException {
+    return secret();
+  }
 }

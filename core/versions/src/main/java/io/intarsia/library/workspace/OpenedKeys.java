@@ -1,6 +1,7 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.store.StoreBackend;
+import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenedKeys {
   private final StoreBackend location;
   private final KeySource source;
-  private @Nullable StoreKeys keys;
+  private volatile @Nullable StoreKeys keys;
 
   /** Takes the keys if they are already open. */
   OpenedKeys(StoreBackend location, KeySource source, @Nullable StoreKeys keys) {
@@ -25,5 +26,12 @@ final class OpenedKeys {
       keys = StoreKeys.open(location, source);
     }
     return keys;
+  }
+
+  /** Follows a rotation. Keys that are not open yet stay so, since that might prompt. */
+  void check() throws IOException {
+    if (keys instanceof KeyRing ring) {
+      ring.epochNow();
+    }
   }
 }

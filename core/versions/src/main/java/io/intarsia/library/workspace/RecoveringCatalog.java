@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A workspace's catalog, kept up to date with the records. If its file is unusable, it is rebuilt
- * in memory. {@link Workspace} documents the operations. Not thread-safe.
+ * in memory. After a key rotation, it is replaced by the catalog of the new key. {@link Workspace}
+ * documents the operations. Not thread-safe.
  */
 final class RecoveringCatalog {
   private final StoreBackend location;
@@ -42,7 +43,12 @@ final class RecoveringCatalog {
   private final Object opening;
 
   private final Map<String, DamagedException> recordDamages = new TreeMap<>();
+
+  /** The catalogs of older keys, which the current call may still be reading. */
+  private final List<Catalog> retired = new ArrayList<>();
+
   private @Nullable Catalog catalog;
+  private int catalogEpoch;
   private @Nullable CatalogException catalogDamage;
   private boolean inMemory;
   private boolean mayBeBehind;
@@ -77,10 +83,15 @@ final class RecoveringCatalog {
   }
 
   Catalog get() throws IOException {
+    if (catalog != null && catalogEpoch != storeCatalog.epoch()) {
+      retired.add(catalog);
+      forget();
+    }
     if (catalog == null) {
       try {
         Catalog opened = openFile();
         catalog = opened;
+        catalogEpoch = storeCatalog.epoch();
         RecordLog records = records();
         if (writable.getAsBoolean()) {
           RecordBackfill.complete(opened, records);
@@ -92,6 +103,7 @@ final class RecoveringCatalog {
           CatchUp.run(opened, records);
         }
         mayBeBehind = false;
+        deleteOlder();
       } catch (DamagedException e) {
         close(); // or the next call would take the state before the damage for the current one
         throw e;
@@ -116,6 +128,17 @@ final class RecoveringCatalog {
     return catalog;
   }
 
+  /** A rotation deletes them only on its own host, and only if it is not killed. */
+  private void deleteOlder() {
+    try {
+      if (catalogEpoch > 1 && writable.getAsBoolean()) {
+        storeCatalog.deleteOlder();
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot delete the catalogs of older keys", e);
+    }
+  }
+
   /** Comes before filling a new catalog: a partly filled one would later pass for complete. */
   private static void requireNoGap(RecordLog records) throws IOException {
     long last = 0;
@@ -127,6 +150,13 @@ final class RecoveringCatalog {
 
   void beginCall() {
     mayBeBehind = location.host() != null;
+    storeCatalog.keysChanged();
+  }
+
+  void endCall() throws IOException {
+    while (!retired.isEmpty()) {
+      retired.removeLast().close();
+    }
   }
 
   Catalog requireIntact() throws IOException {
@@ -161,6 +191,8 @@ final class RecoveringCatalog {
   }
 
   Catalog caughtUp(RecordLog records) throws IOException {
+    // A commit must reach the catalog that others read. Its lock keeps further rotations out.
+    storeCatalog.keysChanged();
     try {
       Catalog current = get();
       if (location.host() != null) {
@@ -213,6 +245,7 @@ final class RecoveringCatalog {
     close();
     Catalog rebuilt = StoreCatalog.temporary(storeCatalog.cipher());
     catalog = rebuilt;
+    catalogEpoch = storeCatalog.epoch();
     inMemory = true;
     CatchUp.whole(rebuilt, records);
     return rebuilt;
@@ -235,9 +268,14 @@ final class RecoveringCatalog {
   void close() throws IOException {
     if (catalog != null) {
       catalog.close();
-      catalog = null;
-      catalogDamage = null;
-      inMemory = false;
+      forget();
     }
+    endCall();
+  }
+
+  private void forget() {
+    catalog = null;
+    catalogDamage = null;
+    inMemory = false;
   }
 }

@@ -31,10 +31,10 @@ public final class StoreCatalog {
   private final Catalogs catalogs;
   private final IoSupplier<StoreKeys> keys;
 
-  /**
-   * The number of the data key that encrypts the catalog; 0 while unknown. A newer key may exist.
-   */
+  /** The number of the data key that encrypts the catalog; 0 while unknown. */
   private int epoch;
+
+  private boolean mayBeRotated = true;
 
   private @Nullable CatalogCipher cipher;
   private @Nullable Closeable host;
@@ -57,18 +57,24 @@ public final class StoreCatalog {
 
   /** The number of the data key that encrypts the catalog; 1 for an unencrypted store. */
   int epoch() throws IOException {
-    if (epoch == 0) {
-      epoch = keys.get() instanceof KeyRing ring ? ring.epoch() : 1;
+    if (mayBeRotated) {
+      int now = keys.get() instanceof KeyRing ring ? ring.epochNow() : 1;
+      mayBeRotated = false;
+      if (now != epoch) {
+        epoch = now;
+        cipher = null;
+      }
     }
     return epoch;
   }
 
   /** The cipher of the catalog's values. */
   CatalogCipher cipher() throws IOException {
+    int current = epoch();
     if (cipher == null) {
       cipher =
           keys.get() instanceof KeyRing ring
-              ? new ColumnCipher(ColumnSeal.of(ring, epoch()))
+              ? new ColumnCipher(ColumnSeal.of(ring, current))
               : CatalogCipher.none();
     }
     return cipher;
@@ -85,14 +91,13 @@ public final class StoreCatalog {
 
   /** Called when there may be a new data key. */
   void keysChanged() {
-    epoch = 0;
-    cipher = null;
+    mayBeRotated = true;
   }
 
   /** Opens the catalog without applying records. The caller closes it. */
   Catalog open(Catalogs.Mode mode) throws IOException {
     // A key rotation deletes the catalogs of older keys, possibly while one is being opened.
-    followRotation();
+    keysChanged();
     while (true) {
       try {
         CatalogKey key = key();
@@ -112,11 +117,9 @@ public final class StoreCatalog {
 
   /** Switches to the newest data key, and returns whether that is a change. */
   private boolean followRotation() throws IOException {
-    boolean isRotated = keys.get() instanceof KeyRing ring && ring.epochNow() != epoch();
-    if (isRotated) {
-      keysChanged();
-    }
-    return isRotated;
+    int before = epoch();
+    keysChanged();
+    return epoch() != before;
   }
 
   private void createFile() throws IOException {
@@ -165,6 +168,7 @@ public final class StoreCatalog {
   }
 
   private void rebuild(RecordLog records, boolean mayForget) throws IOException {
+    keysChanged();
     createFile();
     catalogs.rebuild(
         key(),

@@ -192,11 +192,22 @@ public final class Workspace implements AutoCloseable {
 
   /**
    * Makes the next catalog access pick up changes by others. Processes on one host share a catalog,
-   * but other hosts have their own.
+   * but other hosts have their own, and a key rotation starts a new one.
    */
   void beginCall() {
     catalog.beginCall();
     session.beginCall();
+  }
+
+  /** Releases what an idle workspace must not keep. */
+  void endCall() throws IOException {
+    session.endWriting();
+    catalog.endCall();
+  }
+
+  /** Thread-safe, unlike the other methods. */
+  void checkKey() throws IOException {
+    keys.check();
   }
 
   /**

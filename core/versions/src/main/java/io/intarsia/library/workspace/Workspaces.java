@@ -82,6 +82,11 @@ public final class Workspaces implements AutoCloseable {
     return template.location();
   }
 
+  /** Follows a key rotation; throws if that needs a key which this process cannot obtain. */
+  public void checkKey() throws IOException {
+    template.checkKey();
+  }
+
   /** Runs a call, possibly concurrently with others. */
   public <T> T call(Call<T> call) throws IOException {
     int borrowed = generation();
@@ -142,7 +147,7 @@ public final class Workspaces implements AutoCloseable {
   }
 
   private void release(Workspace workspace, int borrowed) throws IOException {
-    workspace.session().endWriting();
+    workspace.endCall();
     synchronized (this) {
       if (borrowed == generation && idle.size() < MAX_IDLE) {
         idle.push(workspace);

@@ -84,6 +84,11 @@ public final class Run {
     return command;
   }
 
+  /** Tells the user, and the console log of a detached VM. */
+  public void note(String text) {
+    notes.accept(text);
+  }
+
   /** The live images that remain, even if {@link #start} has thrown. */
   public List<String> kept() {
     return kept;

@@ -3,6 +3,7 @@ package io.intarsia.cli.command.inspect;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.cli.command.BackendArguments;
 import io.intarsia.cli.command.DiskServer;
+import io.intarsia.cli.command.KeyWatch;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -351,6 +352,6 @@ public final class MountCommand extends LibraryCommand {
     if (background.get()) {
       ServerProcess.detach();
     }
-    Signals.await(end);
+    KeyWatch.await(program, library(), end);
   }
 }

@@ -1,10 +1,10 @@
 package io.intarsia.cli.command.servers;
 
 import io.intarsia.cli.command.DiskServerCommand;
+import io.intarsia.cli.command.KeyWatch;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.cluster.node.ServerHeartbeat;
-import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.notify.NotifySettings;
@@ -204,9 +204,8 @@ public final class ServeCommand extends LibraryCommand {
         ServerHeartbeat _ = heartbeat(address, server.port())) {
       String url = address == null ? null : url(address, server.port());
       printAddresses(path, url, url == null ? null : server.firstLogin());
-      Signals.await();
+      return KeyWatch.await(program, library, Signals::forever);
     }
-    return ExitStatus.DONE;
   }
 
   /** In a cluster, registers this server so that 'nodes' lists it. */

@@ -4,6 +4,7 @@ import io.intarsia.boot.login.Run;
 import io.intarsia.boot.login.RunRequest;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.cli.command.BootArtifacts;
+import io.intarsia.cli.command.KeyWatch;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -30,7 +31,8 @@ record VmLauncher(Intarsia program, Output output) {
       return ExitStatus.DONE;
     }
     try {
-      return run.start(name -> detach(run, name));
+      return KeyWatch.during(
+          program, library, run::note, () -> run.start(name -> detach(run, name)));
     } finally {
       for (String name : run.kept()) {
         program.hint(
