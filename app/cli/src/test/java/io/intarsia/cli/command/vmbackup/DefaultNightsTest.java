@@ -11,6 +11,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -29,11 +30,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DefaultNightsTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final long SEED = Long.getLong("intarsia.seed", 1);
-  private static final int NIGHTS = LONG ? 120 : 60;
+  private static final int NIGHTS = Integer.getInteger("intarsia.nights", LONG ? 120 : 60);
   private static final int NIGHTS_PER_MIRROR = LONG ? 1 : 10;
   private static final int NIGHTS_PER_RESTORE = LONG ? 1 : 20;
   private static final int CHUNK_BYTES = 64 << 10;
@@ -70,6 +73,7 @@ class DefaultNightsTest {
 
   private final Map<ImageReference, byte[]> versions = new HashMap<>();
   private final Map<ImageReference, Instant> removals = new LinkedHashMap<>();
+  private final Set<LiveRecord.Base> idleSnapshots = new HashSet<>();
   private final List<ImageReference> present = new ArrayList<>();
   private final Map<String, List<Long>> usedBytes = new TreeMap<>();
 
@@ -100,6 +104,7 @@ class DefaultNightsTest {
       }
     }
     usedBytes.forEach(this::checkSpace);
+    assertThat(idleSnapshots).as("the snapshots of the idle live image").hasSize(1);
   }
 
   private void pass(int hours) {
@@ -245,6 +250,7 @@ class DefaultNightsTest {
   }
 
   private void checkLiveImages(LocalServices library) throws IOException {
+    idleSnapshots.add(Objects.requireNonNull(library.liveRecords().find("idle").base()));
     try (LiveImages images = new LiveImages(library)) {
       for (String name : List.of("busy", "idle")) {
         try (WritableDisk live = images.open(name)) {
