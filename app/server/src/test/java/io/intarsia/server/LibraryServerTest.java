@@ -317,10 +317,15 @@ class LibraryServerTest {
             stopping.close();
             return true;
           });
-      shutdown.get(20, TimeUnit.SECONDS);
-      try (LibraryServer _ = startServer(third)) {
+      try {
+        shutdown.get(20, TimeUnit.SECONDS);
+        try (LibraryServer _ = startServer(third)) {
+          done.set(true);
+          assertThat(machine.get(20, TimeUnit.SECONDS)).isEqualTo(Files.readAllBytes(disk(6)));
+        }
+      } finally {
+        threads.shutdownNow(); // otherwise a failure would wait for the reader forever
         done.set(true);
-        assertThat(machine.get(20, TimeUnit.SECONDS)).isEqualTo(Files.readAllBytes(disk(6)));
       }
     }
   }

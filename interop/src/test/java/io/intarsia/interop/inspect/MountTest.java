@@ -121,6 +121,27 @@ class MountTest {
   }
 
   @Test
+  void namesUnreadablePartitionsOnce() throws Exception {
+    Cli other = Cli.create(directory.resolve("luks-store"));
+    Tool.script(
+        directory,
+        """
+        mkdir luks-point; truncate -s 4M luks.raw; echo 2048,,83 | sfdisk -q luks.raw
+        printf 'LUKS\\272\\276' | dd of=luks.raw bs=1M seek=1 conv=notrunc status=none
+        """);
+    other.good("checkin", directory.resolve("luks.raw"), "sealed");
+    Path at = directory.resolve("luks-point");
+    Cli.Running mount = mounted(other.start("mount", at));
+    try {
+      Tool.run("ls", "-R", at, at);
+    } finally {
+      other.good("umount", at);
+    }
+
+    assertThat(Cli.end(mount).err()).containsOnlyOnce("p1 was not examined: crypto_LUKS");
+  }
+
+  @Test
   void exposesContentDigestAsAttribute() {
     Path big = point.resolve("images/disk/1/files/p0/big");
     assertThat(Tool.run("getfattr", "--only-values", "-n", "user.intarsia.content", big).text())

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.library;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.fuse.node.ChangingDirectory;
 import io.intarsia.fuse.node.ChangingDirectory.EntryKey;
@@ -36,6 +37,8 @@ public final class LibraryFolder {
   private final LibraryServices library;
   private final OpenTrees trees;
   private final NodeContext top;
+  private final IoConsumer<ImageReference> entered;
+  private final Set<ImageReference> everEntered = ConcurrentHashMap.newKeySet();
 
   /** The users who alone decide whether the files of their images are public. */
   private final Set<String> administrators;
@@ -49,10 +52,20 @@ public final class LibraryFolder {
   /** The owner and the readers of an image, according to the library. */
   private record Rights(String owner, Set<String> subjects) {}
 
-  /** The mounting user, {@code uid}, owns whatever has no other owner. */
-  public LibraryFolder(LibraryServices library, OpenTrees trees, long uid, long gid)
+  /**
+   * The mounting user, {@code uid}, owns whatever has no other owner.
+   *
+   * @param entered is told once of each version whose files are read through {@link #all}
+   */
+  public LibraryFolder(
+      LibraryServices library,
+      OpenTrees trees,
+      IoConsumer<ImageReference> entered,
+      long uid,
+      long gid)
       throws IOException {
     this.library = library;
+    this.entered = entered;
     this.trees = trees;
     Access mounter = Access.ofMounter(uid, gid);
     this.top = new NodeContext(PathNumber.ROOT, () -> mounter, System.currentTimeMillis() / 1000);
@@ -176,11 +189,20 @@ public final class LibraryFolder {
         nodes.putIfAbsent(alias, new LinkNode(context.child(alias), file));
       }
     }
-    nodes.put("files", trees(context.child("files"), version, version.partitions(), ""));
+    NodeContext files = context.child("files");
+    FuseNode partitions = trees(files, version, version.partitions(), "");
+    nodes.put("files", new FolderNode(files, () -> enter(reference, partitions)));
     if (!version.inFiles().isEmpty()) {
       nodes.put("inside", trees(context.child("inside"), version, version.inFiles(), ""));
     }
     return new FixedDirectory(nodes);
+  }
+
+  private Directory enter(ImageReference version, FuseNode files) throws IOException {
+    if (everEntered.add(version)) {
+      entered.accept(version);
+    }
+    return files.directory();
   }
 
   /** A version's trees, nested by the slashes in their names; {@code prefix} is "" or "dir/". */

@@ -242,7 +242,12 @@ public final class MountCommand extends LibraryCommand {
     try (OpenTrees trees = library.openTrees();
         LiveImages live = new LiveImages(library)) {
       LibraryFolder folder =
-          new LibraryFolder(library, trees, effectiveId("uid"), effectiveId("gid"));
+          new LibraryFolder(
+              library,
+              trees,
+              version -> unexamined(library).of(version).withoutMounts().warn(),
+              effectiveId("uid"),
+              effectiveId("gid"));
       DefaultVersion defaults = new DefaultVersion(library);
       FlushImage flush =
           new FlushImage(
