@@ -42,14 +42,23 @@ efi_loader() { # PLATFORM ESP
   done
 }
 
-# Replaces GRUB's boot code and its modules together, or neither. A logical volume is a plain loop
-# device here, so GRUB would not learn how to find it.
+# Prints the disk that a partition belongs to, and nothing for any other device.
+disk_of() { # DEVICE
+  for file in /sys/block/*/"${1#/dev/}"/partition; do
+    name=${file#/sys/block/}
+    test ! -e "$file" || echo "/dev/${name%%/*}"
+  done
+}
+
+# Replaces GRUB's boot code and its modules together, or neither. A logical volume is a disk of its
+# own here, so GRUB would not learn how to find it.
 loader() { # MODULE_DIRECTORY [ESP]
   has grub2-install && grub=grub2 || grub=grub
   device=$("$grub-probe" --target=device "$1") && has "$grub-install" || device=
-  case $grub:${1##*/}:$device:$2 in
-    *:i386-pc:/dev/loop*p*:*) "$grub-install" --target=i386-pc --force "${device%p*}" ;;
-    grub:*-efi:/dev/loop*p*:/*) efi_loader "${1##*/}" "$2" ;;
+  disk=$(disk_of "$device")
+  case $grub:${1##*/}:$disk:$2 in
+    *:i386-pc:/dev/*:*) "$grub-install" --target=i386-pc --force "$disk" ;;
+    grub:*-efi:/dev/*:/*) efi_loader "${1##*/}" "$2" ;;
     *) echo "the image now has a newer GRUB than $1; to install it, run $grub-install in the guest" >&3 ;;
   esac
 }
