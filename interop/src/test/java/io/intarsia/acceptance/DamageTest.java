@@ -20,6 +20,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.pack.PackLayout;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ class DamageTest {
   }
 
   private void makeStore(Path fixture) throws IOException {
-    Images.random(key, SEED, 64);
+    Files.write(key, TestKeys.hexadecimal(SEED));
     Cli cli = Cli.at(intact);
     cli.good(isEncrypted ? withKey("init", "--encrypt") : withKey("init"));
     Path tree = Images.tree(fixture.resolve("tree"), 8);

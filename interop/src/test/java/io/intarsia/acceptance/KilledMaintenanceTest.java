@@ -11,6 +11,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ class KilledMaintenanceTest {
   /** Creates an encrypted store with one version. Later commands use its key. */
   private Path createEncryptedStore() throws IOException {
     Path store = directory.resolve("store");
-    Path key = Images.random(directory.resolve("key"), SEED, 64);
+    Path key = Files.write(directory.resolve("key"), TestKeys.hexadecimal(SEED));
     keys = () -> Secret.of(Files.readAllBytes(key));
     keyArgs = List.of("--key-file", key);
     Cli.at(store).good(withKey("init", "--encrypt"));

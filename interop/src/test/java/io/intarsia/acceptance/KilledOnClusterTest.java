@@ -6,6 +6,7 @@ import io.intarsia.cluster.TestCluster;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
 import io.intarsia.interop.Sample;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class KilledOnClusterTest {
       String store = cluster.create();
       Cli one = Cli.at(cluster.host(store, directory.resolve("one")));
       Cli other = Cli.at(cluster.host(store, directory.resolve("other")));
-      String key = "--key-file=" + Images.random(directory.resolve("key"), 1, 64);
+      String key = "--key-file=" + Files.write(directory.resolve("key"), TestKeys.hexadecimal(1));
       one.good(key, "init", "--encrypt");
       one.good(key, "config", "undelete.days", "0");
       for (int at = 0; at < table.length; at += 64) {

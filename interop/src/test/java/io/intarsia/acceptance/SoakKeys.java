@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ final class SoakKeys {
     if (random.nextInt(4) == 0) {
       Files.writeString(key, "passphrase " + random.nextLong() + "\n");
     } else {
-      Images.random(key, random.nextLong(), 64);
+      Files.write(key, TestKeys.hexadecimal(random.nextLong()));
     }
     Cli.Outcome outcome = command.run("key", "add", "--new-key-file", key);
     if (outcome.status() == 0 || opens(key)) {

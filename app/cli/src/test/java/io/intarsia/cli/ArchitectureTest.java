@@ -329,6 +329,38 @@ class ArchitectureTest {
   }
 
   @Test
+  void programsGetOurInputOnlyIfItIsMeantForThem() {
+    String builder = "java.lang.ProcessBuilder.";
+    assertThat(callersOf(builder + "inheritIO", builder + "redirectInput"))
+        .as("use ProgramInput; TerminalWidth gives stty our output, not our input")
+        .isNotEmpty()
+        .allMatch(named("ProgramInput|TerminalWidth"));
+    Predicate<String> runUsersCommands =
+        named("CaptiveCommand|DiskCommand|HostCommand|AttachedSsh|BackgroundCommand");
+    Predicate<String> readNothingOfIt = named("ProgramInput|TerminalModes|SocketKeeper");
+    assertThat(callersOf(ROOT + "bytes.process.ProgramInput.inherited"))
+        .as("our input may be a disk; use ProgramInput.ifTerminal for a program that prompts")
+        .isNotEmpty()
+        .allMatch(runUsersCommands.or(readNothingOfIt));
+  }
+
+  @Test
+  void theOutputOfProgramsIsBounded() {
+    Predicate<String> haveLimitsOfTheirOwn =
+        named(
+            "SupervisedProcess|WorkerProcess|SshLogin|Http2Pipe|SocketKeeper|Uplink|Qemu|AgentProcess");
+    assertThat(
+            callersOf(
+                "java.lang.Process.getInputStream",
+                "java.lang.Process.getErrorStream",
+                "java.lang.Process.inputReader",
+                "java.lang.Process.errorReader"))
+        .as("use ProgramOutput, unless a protocol limits each message")
+        .isNotEmpty()
+        .allMatch(named("ProgramOutput").or(haveLimitsOfTheirOwn));
+  }
+
+  @Test
   void debugMessagesAreLiterals() throws IOException {
     Pattern other =
         Pattern.compile(

@@ -121,7 +121,7 @@ class DebugCommandsTest {
     run(2, "list --sesame");
     assertLogged(
         "command started: intarsia --key-file init --encrypt",
-        "started: sh \\* \\(from KeyInput",
+        "started: sh \\* \\(from KeyProgram",
         "exited with status 7 after \\d+ ms",
         "failed: the command: KeyException",
         "command ended with status 2");

@@ -8,6 +8,7 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,10 +29,31 @@ class PromptTest {
     assertThat(answer("\003")).contains("interrupted", " echo ");
   }
 
+  @Test
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void convertsFromTheLocaleAndOffersThePassphraseToASecondStore() throws IOException {
+    String key = Files.writeString(home.resolve("key"), "grüße").toString();
+    for (String store : List.of("a", "b")) {
+      Run.good(home, "--store", home + "/" + store, "init", "--encrypt", "--key-file", key);
+    }
+    // Few hosts have such a locale installed.
+    Files.writeString(home.resolve("locale"), "#!/bin/sh\necho ${LC_ALL#*.}\n");
+    String command =
+        "chmod +x locale; PATH=$PWD:$PATH INTARSIA_USER_LC_ALL=de_DE.ISO-8859-1"
+            + " \"$JAVA\" io.intarsia.cli.Main --store a push --all ./b; echo status $?";
+    assertThat(answer(command, "grüße\nwrong\n".getBytes(StandardCharsets.ISO_8859_1)))
+        .contains("status 0")
+        .doesNotContain("Passphrase");
+  }
+
   /** Returns what the terminal shows after the prompt, followed by its settings. */
   private String answer(String typed) throws IOException {
-    String command =
-        "trap : INT; env --default-signal \"$JAVA\" io.intarsia.cli.Main --store .intarsia --json list | cat; stty -a";
+    return answer(
+        "trap : INT; env --default-signal \"$JAVA\" io.intarsia.cli.Main --store .intarsia --json list | cat; stty -a",
+        typed.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String answer(String command, byte[] typed) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("script", "-qc", command, "/dev/null");
     builder.environment().put("SHELL", "/bin/sh");
     builder.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
@@ -39,12 +61,12 @@ class PromptTest {
     Process process = builder.directory(home.toFile()).redirectErrorStream(true).start();
     try (Reader screen = process.inputReader(StandardCharsets.UTF_8)) {
       StringBuilder shown = new StringBuilder();
-      while (shown.indexOf("Passphrase for the store: ") < 0) {
+      while (shown.indexOf("store: ") < 0) {
         int next = screen.read();
         assertThat(next).as("%s", shown).isNotNegative();
         shown.append((char) next);
       }
-      process.getOutputStream().write(typed.getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().write(typed);
       process.getOutputStream().flush();
       return screen.readAllAsString();
     } finally {

@@ -27,7 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
@@ -44,6 +46,7 @@ public final class StoreAccess {
   private final Argument<Path> keyFile;
   private final Intarsia.Locator locator;
   private final @Nullable ServerContext context;
+  private final Map<@Nullable Path, KeyInput> keyInputs = new HashMap<>();
   private @Nullable DefaultStore chosen;
   private @Nullable Path jobKeyFile;
 
@@ -295,7 +298,12 @@ public final class StoreAccess {
 
   /** The source of the store's key, used only if it is encrypted. */
   public KeyInput keys() {
-    return new KeyInput(keyFile.isAbsent() ? jobKeyFile : keyFile.get(), streams);
+    return keys(keyFile.isAbsent() ? jobKeyFile : keyFile.get());
+  }
+
+  /** The source of a key that is in a file or, for null, comes from the key command or a prompt. */
+  public synchronized KeyInput keys(@Nullable Path file) {
+    return keyInputs.computeIfAbsent(file, _ -> new KeyInput(file, streams, program::note));
   }
 
   public @Nullable Path keyFile() {

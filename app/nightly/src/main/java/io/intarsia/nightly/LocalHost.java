@@ -10,7 +10,6 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.MirrorAddress;
-import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
@@ -141,7 +140,7 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
     return LocalServices.of(
         Libraries.open(
             mirror != null ? openMirror(mirror) : program.stores().place(Path.of(store)),
-            new KeyInput(settings.store().keyPath(), program.streams()),
+            program.stores().keys(settings.store().keyPath()),
             Principal.ofProcess()));
   }
 

@@ -18,6 +18,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class GatedCluster implements AutoCloseable {
 
   private final Path directory;
   private final GatedDriver driver;
-  private final Secret key = Secret.of(new byte[32]);
+  private final Secret key = Secret.of(TestKeys.hexadecimal(1));
   private final Random random = new Random(8840);
 
   GatedCluster(TestDatabase server, Path directory, boolean isEncrypted)

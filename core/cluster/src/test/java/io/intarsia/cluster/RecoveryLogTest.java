@@ -19,6 +19,7 @@ import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.session.Session;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -210,7 +211,7 @@ class RecoveryLogTest {
     cluster.run(
         "one",
         library -> {
-          int slot = library.addKey(Secret.of(new byte[40]));
+          int slot = library.addKey(Secret.of(TestKeys.hexadecimal(2)));
           List<String> withSlot = cluster.log();
           library.removeKey(slot);
           assertThat(cluster.log()).doesNotContainAnyElementsOf(withSlot);

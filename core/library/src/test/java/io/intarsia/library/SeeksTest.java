@@ -18,6 +18,7 @@ import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class SeeksTest {
 
   @TempDir private Path directory;
   private final Random random = Seeded.fixed();
-  private final KeySource key = () -> Secret.of(new byte[32]);
+  private final KeySource key = () -> Secret.of(TestKeys.hexadecimal(1));
   private byte[] disk = {};
   private String base = "";
 

@@ -11,6 +11,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -29,7 +30,7 @@ class StoreAgeTest {
   private static final String UUID = "00000000-0000-0000-0000-000000000001";
 
   @TempDir Path directory = Path.of("");
-  private final KeySource keys = () -> Secret.of(new byte[40]);
+  private final KeySource keys = () -> Secret.of(TestKeys.hexadecimal(2));
   private final byte[] disk = new byte[64 << 10];
   private final Random random = new Random(1);
 
@@ -43,7 +44,8 @@ class StoreAgeTest {
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
         isEncrypted
-            ? Libraries.createEncrypted(store, options, Secret.of(new byte[40])).library()
+            ? Libraries.createEncrypted(store, options, Secret.of(TestKeys.hexadecimal(2)))
+                .library()
             : Libraries.create(store, options)) {
       random.nextBytes(disk);
       backUp(library);

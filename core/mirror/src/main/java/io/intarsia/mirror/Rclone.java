@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.text.DurationText;
 import io.intarsia.bytes.work.Waits;
@@ -9,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -150,8 +150,8 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   }
 
   private Outcome await(Process process, Output output) throws InterruptedException {
-    Thread results = read(process.inputReader(StandardCharsets.UTF_8), output::result);
-    Thread log = read(process.errorReader(StandardCharsets.UTF_8), output::log);
+    Thread results = read(ProgramOutput.lines(process), output::result);
+    Thread log = read(ProgramOutput.errorLines(process), output::log);
     long seen = 0;
     int idleChecks = 0;
     while (!process.waitFor(stall.dividedBy(CHECKS_PER_STALL))) {

@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
@@ -126,7 +127,7 @@ final class RcloneControl implements AutoCloseable {
   }
 
   private void readLog() {
-    try (BufferedReader in = process.errorReader(StandardCharsets.UTF_8)) {
+    try (BufferedReader in = ProgramOutput.errorLines(process)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         if (!port.isDone()) {
           boolean isNotice = log.add(line).path("level").asString("").matches("notice|warning");

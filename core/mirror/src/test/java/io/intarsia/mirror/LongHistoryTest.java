@@ -22,6 +22,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Updates and verifications take shortcuts in a store with many records, and still find damage. */
 @Tag("slow")
 class LongHistoryTest {
-  private static final KeySource KEYS = () -> Secret.of(new byte[40]);
+  private static final KeySource KEYS = () -> Secret.of(TestKeys.hexadecimal(2));
   private static final String OLD_RECORD = RecordFile.key(20);
 
   @TempDir private Path directory;
@@ -251,7 +252,8 @@ class LongHistoryTest {
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
         isEncrypted
-            ? Libraries.createEncrypted(store(), options, Secret.of(new byte[40])).library()
+            ? Libraries.createEncrypted(store(), options, Secret.of(TestKeys.hexadecimal(2)))
+                .library()
             : Libraries.create(store(), options)) {
       Path disk = Files.writeString(directory.resolve("disk"), "data".repeat(1024));
       library.checkIn(CheckInRequest.of(disk, "a"), Progress.none());

@@ -22,6 +22,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each file of a mirror is lost or damaged in turn, and the store is restored from the rest. */
 @Tag("slow")
 class MirrorDamageTest {
-  private static final KeySource KEYS = () -> Secret.of(new byte[40]);
+  private static final KeySource KEYS = () -> Secret.of(TestKeys.hexadecimal(2));
   private static final List<String> VERSIONS = List.of("a@2", "b@1");
 
   /** The content of a file that {@link LocalFiles} cannot read. */
@@ -181,7 +182,8 @@ class MirrorDamageTest {
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
         isEncrypted
-            ? Libraries.createEncrypted(store, options, Secret.of(new byte[40])).library()
+            ? Libraries.createEncrypted(store, options, Secret.of(TestKeys.hexadecimal(2)))
+                .library()
             : Libraries.create(store, options)) {
       checkIn(library, "a@1");
       checkIn(library, "a@2");

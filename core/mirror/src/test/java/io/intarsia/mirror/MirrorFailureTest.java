@@ -23,6 +23,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MirrorFailureTest {
   private static final Rclone RCLONE = new Rclone(Map.of("RCLONE_CONFIG", ""), Rclone.STALL);
   private static final Fault FAIL_UPLOADS = Fault.refusing("copy .*/tmp/mirror/.*/.*", "refused");
-  private static final KeySource KEYS = () -> Secret.of(new byte[40]);
+  private static final KeySource KEYS = () -> Secret.of(TestKeys.hexadecimal(2));
 
   @TempDir private Path directory;
 
@@ -196,7 +197,7 @@ class MirrorFailureTest {
     Path store = directory.resolve("encrypted");
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
-        Libraries.createEncrypted(store, options, Secret.of(new byte[40])).library()) {
+        Libraries.createEncrypted(store, options, Secret.of(TestKeys.hexadecimal(2))).library()) {
       library.checkIn(CheckInRequest.of(directory.resolve("disk"), "a"), Progress.none());
     }
     Reencryption reencryption = new Reencryption(store);

@@ -21,6 +21,7 @@ final class StoreCreation {
   /** Creates an encrypted store whose initial key is {@code first}. */
   static KeyChanges.Created encrypted(StoreBackend location, StoreOptions options, Secret first)
       throws IOException {
+    first.requireSound();
     StoreHeader header = new StoreHeader(StoreHeader.randomId(), options, true);
     KeyChanges.Created[] created = new KeyChanges.Created[1];
     create(

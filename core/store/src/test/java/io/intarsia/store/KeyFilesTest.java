@@ -13,6 +13,7 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.TooNewException;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.session.LocalCoordination;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Choosing between the key file and its copy, and repairing one from the other. */
 class KeyFilesTest {
-  private static final KeySource KEY = () -> Secret.of(new byte[32]);
+  private static final KeySource KEY = () -> Secret.of(TestKeys.hexadecimal(1));
 
   @TempDir Path temporary;
   private Path directory = Path.of("");

@@ -12,11 +12,11 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SharedStore {
   private final Path home;
   private final StoreBackend store;
-  private final byte[] key = new byte[40];
+  private final byte[] key = TestKeys.hexadecimal(1);
   private final Set<String> present = ConcurrentHashMap.newKeySet();
 
   /** The addresses of the nodes that run an earlier release. */
@@ -34,7 +34,6 @@ final class SharedStore {
   SharedStore(Path home, CheckInRequest image) throws IOException {
     this.home = home;
     this.store = StoreBackend.of(home.resolve("store"));
-    new Random(1).nextBytes(key);
     StoreOptions options = StoreOptions.ofChunkSize(4096);
     try (Library library =
         Libraries.createEncrypted(store, options, Secret.of(key.clone())).library()) {

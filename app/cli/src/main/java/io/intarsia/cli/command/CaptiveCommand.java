@@ -1,5 +1,7 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.fuse.kernel.ForeignProgram;
@@ -19,7 +21,8 @@ final class CaptiveCommand {
    */
   static int run(String command, ListenAddress server, String export, boolean tls)
       throws IOException {
-    ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "--", command).inheritIO();
+    ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "--", command);
+    ProgramOutput.inherited(ProgramInput.inherited(builder));
     Map<String, String> variables = builder.environment();
     ForeignProgram.restoreEnvironment(variables);
     variables.put("uri", server.uri(export, tls));

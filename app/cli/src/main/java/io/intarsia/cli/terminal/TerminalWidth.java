@@ -1,11 +1,10 @@
 package io.intarsia.cli.terminal;
 
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.command.terminal.Streams;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 
 public final class TerminalWidth {
   private static final int DEFAULT = 80;
@@ -31,8 +30,8 @@ public final class TerminalWidth {
         new ProcessBuilder("stty", "size")
             .redirectInput(new File("/proc/self/fd/1"))
             .redirectError(ProcessBuilder.Redirect.DISCARD);
-    try (InputStream out = Programs.start(stty).getInputStream()) {
-      String rowsAndColumns = new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip();
+    try {
+      String rowsAndColumns = ProgramOutput.text(Programs.start(stty)).strip();
       return rowsAndColumns.substring(rowsAndColumns.indexOf(' ') + 1);
     } catch (IOException e) {
       return "";

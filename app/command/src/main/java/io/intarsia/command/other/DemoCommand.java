@@ -1,5 +1,7 @@
 package io.intarsia.command.other;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -36,7 +38,8 @@ public final class DemoCommand extends Subcommand {
       throw new LibraryException(
           "the demo must be started through the launcher script; run 'intarsia demo'");
     }
-    int status = Programs.start(new ProcessBuilder("sh", script, launcher).inheritIO()).waitFor();
+    ProcessBuilder demo = ProgramInput.ifTerminal(new ProcessBuilder("sh", script, launcher));
+    int status = Programs.start(ProgramOutput.inherited(demo)).waitFor();
     return status == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 }

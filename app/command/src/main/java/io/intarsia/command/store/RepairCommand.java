@@ -129,8 +129,7 @@ public final class RepairCommand extends LibraryCommand {
       }
     }
     KeyInput fromKeys =
-        KeyInput.ofOtherStore(
-            fromKeyFile.orNull(), "--from-key-file", program.streams(), program.stores().keys());
+        program.stores().keys().ofOtherStore(fromKeyFile.orNull(), "--from-key-file");
     RepairResult result =
         LocalServices.of(library).repair(paths, mirrors, fromKeys, program.progress());
     printReport(

@@ -4,7 +4,6 @@ import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Reads passwords from a file or a terminal prompt, never from the command line. */
@@ -26,23 +25,28 @@ public final class PasswordInput {
     if (file != null) {
       return choose(file);
     }
-    char[] first = SecretPrompt.ask("New password: ", streams);
-    char[] second = first == null ? null : SecretPrompt.ask("Repeat the password: ", streams);
+    SecretPrompt.Answer first = SecretPrompt.ask("New password: ", streams);
+    SecretPrompt.Answer second =
+        first == null ? null : SecretPrompt.ask("Repeat the password: ", streams);
     if (first == null || second == null) {
       throw new LibraryException("no terminal for a password prompt; use --password-file FILE");
     }
-    if (!Arrays.equals(first, second)) {
+    if (!first.text().equals(second.text())) {
       throw new LibraryException("the passwords do not match");
     }
-    return new String(first);
+    if (!first.isDecoded()) {
+      throw new LibraryException(
+          "the password has characters that could not be decoded; use UTF-8, or a locale that matches the terminal");
+    }
+    return first.text();
   }
 
   /**
    * Prompts for the current password. Returns null if there is no terminal or the entry is empty.
    */
   public static @Nullable String current(Streams streams) throws IOException {
-    char[] typed =
+    SecretPrompt.Answer typed =
         SecretPrompt.ask("Current password (administrators can leave this empty): ", streams);
-    return typed == null || typed.length == 0 ? null : new String(typed);
+    return typed == null || typed.text().isEmpty() ? null : typed.text();
   }
 }

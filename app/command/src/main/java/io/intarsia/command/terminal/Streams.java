@@ -1,15 +1,13 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.process.ProgramInput;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -31,8 +29,8 @@ public record Streams(
         new FileInputStream(FileDescriptor.in),
         new StandardOutput(new FileOutputStream(FileDescriptor.out)),
         new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
-        isTerminal(1),
-        isTerminal(2),
+        ProgramInput.isTerminal(1),
+        ProgramInput.isTerminal(2),
         System.getenv());
   }
 
@@ -44,17 +42,6 @@ public record Streams(
 
   /** Whether the input is that of the process, and a terminal. */
   boolean inIsTerminal() {
-    return in instanceof FileInputStream && isTerminal(0);
-  }
-
-  private static boolean isTerminal(int descriptor) {
-    try {
-      String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
-      return target.startsWith("/dev/pts/")
-          || target.startsWith("/dev/tty")
-          || target.equals("/dev/console");
-    } catch (IOException e) {
-      return false;
-    }
+    return in instanceof FileInputStream && ProgramInput.isTerminal(0);
   }
 }

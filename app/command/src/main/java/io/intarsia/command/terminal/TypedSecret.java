@@ -12,9 +12,9 @@ public final class TypedSecret {
 
   /** Prompts on a terminal; otherwise reads the first line of standard input. */
   public static String ask(String prompt, Streams streams) throws IOException {
-    char[] typed = streams.inIsTerminal() ? SecretPrompt.ask(prompt, streams) : null;
+    SecretPrompt.Answer typed = streams.inIsTerminal() ? SecretPrompt.ask(prompt, streams) : null;
     if (typed != null) {
-      return new String(typed);
+      return typed.text();
     }
     try {
       return WrittenText.firstLine(WrittenText.of(streams.in().readNBytes(MAX_BYTES)));

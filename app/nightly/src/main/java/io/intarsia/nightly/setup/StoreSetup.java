@@ -41,7 +41,8 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
   static KeyInput key(NightlySettings settings) {
     return new KeyInput(
         settings.store().keyPath(),
-        Streams.silent(OutputStream.nullOutputStream(), settings.environment()));
+        Streams.silent(OutputStream.nullOutputStream(), settings.environment()),
+        _ -> {});
   }
 
   /** Changes and checks the draft. Returns whether the store is to be created. */

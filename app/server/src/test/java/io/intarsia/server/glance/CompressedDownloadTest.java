@@ -11,6 +11,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.CacheLimit;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ class CompressedDownloadTest {
     try (Cloud cloud =
         isEncrypted
             ? new Cloud(
-                Libraries.createEncrypted(store, StoreOptions.DEFAULT, Secret.of(new byte[40]))
+                Libraries.createEncrypted(
+                        store, StoreOptions.DEFAULT, Secret.of(TestKeys.hexadecimal(2)))
                     .library())
             : new Cloud(store)) {
       String id = cloud.image(OWNER, QCOW2, file);

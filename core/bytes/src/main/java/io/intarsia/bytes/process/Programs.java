@@ -4,7 +4,10 @@ import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.util.List;
 
-/** Starts every child process, so that none is missing from the {@link DebugLog}. */
+/**
+ * Starts every child process, so that none is missing from the {@link DebugLog}. {@link
+ * ProgramInput} and {@link ProgramOutput} connect its streams.
+ */
 public final class Programs {
   private Programs() {}
 
@@ -31,6 +34,16 @@ public final class Programs {
     } catch (IOException e) {
       ProgramLog.notStarted(builders.getFirst().command(), e);
       throw e;
+    }
+  }
+
+  /** Kills a process and its descendants, without waiting for them or for their pipes. */
+  public static void kill(Process process) {
+    if (process.isAlive()) {
+      DebugLog.event("killing process {}", process.pid());
+      List<ProcessHandle> descendants = process.descendants().toList();
+      process.toHandle().destroyForcibly();
+      descendants.forEach(ProcessHandle::destroyForcibly);
     }
   }
 

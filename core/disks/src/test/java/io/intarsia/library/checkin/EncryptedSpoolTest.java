@@ -7,6 +7,7 @@ import io.intarsia.store.Store;
 import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class EncryptedSpoolTest {
   @Test
   void anyRangeReadsBackAsWritten() throws IOException {
     Random random = Seeded.random();
-    Secret key = Secret.of(new byte[40]);
+    Secret key = Secret.of(TestKeys.hexadecimal(2));
     StoreOptions options = StoreOptions.ofChunkSize(64 << 10);
     try (Store store =
         Store.createEncrypted(StoreBackend.of(directory.resolve("store")), options, key).store()) {

@@ -1,10 +1,10 @@
 package io.intarsia.library.host;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
 
 /** Runs other programs and collects their output. */
 public final class HostProgram {
-  private static final int MAX_OUTPUT_BYTES = 16 << 20;
-
   private static final int MAX_ERROR_LINES = 5;
 
   private HostProgram() {}
@@ -71,8 +70,8 @@ public final class HostProgram {
           e);
     }
     process.getOutputStream().close();
-    FutureTask<String> errors = read(process.getErrorStream());
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    FutureTask<String> errors = read(() -> ProgramOutput.errors(process));
+    String output = ProgramOutput.text(process);
     return new Outcome(process.onExit().join().exitValue(), output.strip(), finish(errors).strip());
   }
 
@@ -88,7 +87,7 @@ public final class HostProgram {
         }
       }
     } catch (ExecutionException e) {
-      throw new IOException("cannot read the output of a child process", e);
+      throw unreadable(e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -112,8 +111,8 @@ public final class HostProgram {
   public static Outcome await(Process process, String input, Duration timeout)
       throws IOException, TimeoutException {
     try {
-      FutureTask<String> output = read(process.getInputStream());
-      FutureTask<String> errors = read(process.getErrorStream());
+      FutureTask<String> output = read(() -> ProgramOutput.text(process));
+      FutureTask<String> errors = read(() -> ProgramOutput.errors(process));
       Thread.ofPlatform().daemon().start(() -> write(process, input));
       if (!process.waitFor(timeout)) {
         DebugLog.event("process {} timed out after {}", process.pid(), timeout);
@@ -125,7 +124,7 @@ public final class HostProgram {
           output.get(timeout.toNanos(), TimeUnit.NANOSECONDS),
           errors.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
     } catch (ExecutionException e) {
-      throw new IOException("cannot read the output of a child process", e);
+      throw unreadable(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
@@ -136,12 +135,13 @@ public final class HostProgram {
 
   /** Kills a process and its descendants, without waiting for them or for their pipes. */
   public static void kill(Process process) {
-    if (process.isAlive()) {
-      DebugLog.event("killing process {}", process.pid());
-      List<ProcessHandle> descendants = process.descendants().toList();
-      process.toHandle().destroyForcibly();
-      descendants.forEach(ProcessHandle::destroyForcibly);
-    }
+    Programs.kill(process);
+  }
+
+  private static IOException unreadable(ExecutionException e) {
+    return e.getCause() instanceof ProgramOutput.TooLongException tooLong
+        ? tooLong
+        : new IOException("cannot read the output of a child process", e);
   }
 
   private static void write(Process process, String input) {
@@ -152,9 +152,8 @@ public final class HostProgram {
     }
   }
 
-  private static FutureTask<String> read(InputStream in) {
-    FutureTask<String> text =
-        new FutureTask<>(() -> new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8));
+  private static FutureTask<String> read(Callable<String> output) {
+    FutureTask<String> text = new FutureTask<>(output);
     Thread.ofPlatform().daemon().start(text);
     return text;
   }

@@ -18,6 +18,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -380,7 +381,7 @@ class StoredBackupsTest {
 
   @Test
   void encryptsEntriesAndReencryptsThemAfterKeyRotation() throws IOException {
-    Secret secret = Secret.of(new byte[32]);
+    Secret secret = Secret.of(TestKeys.hexadecimal(1));
     StoreOptions options = StoreOptions.ofChunkSize(1 << 16);
     try (LibraryServices library =
         LibraryServices.of(

@@ -10,6 +10,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,7 +75,7 @@ class SpooledDiskTest {
     }
     Path store = directory.resolve("store");
     SpoolWatcher watcher = new SpoolWatcher(store);
-    Secret key = Secret.of(new byte[32]);
+    Secret key = Secret.of(TestKeys.hexadecimal(1));
     try (Library library =
         Libraries.createEncrypted(store, StoreOptions.ofChunkSize(64 << 10), key).library()) {
       CheckInResult result = library.checkIn(CheckInRequest.of(compressed, "disk"), watcher);

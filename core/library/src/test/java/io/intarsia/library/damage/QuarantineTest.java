@@ -26,6 +26,7 @@ import io.intarsia.library.transfer.PushAll;
 import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,8 @@ class QuarantineTest {
     Path store = directory.resolve(name);
     return LibraryServices.of(
         encrypted
-            ? Libraries.createEncrypted(store, OPTIONS, Secret.of(new byte[32])).library()
+            ? Libraries.createEncrypted(store, OPTIONS, Secret.of(TestKeys.hexadecimal(1)))
+                .library()
             : Libraries.create(store, OPTIONS));
   }
 

@@ -26,6 +26,7 @@ import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class RecordRepairTest {
   @TempDir static Path templates;
   @TempDir Path temporary;
   private final Random random = Seeded.fixed();
-  private final byte[] key = new byte[40];
+  private final byte[] key = TestKeys.hexadecimal(1);
   private final KeySource keys = () -> Secret.of(key.clone());
   private Path store;
 

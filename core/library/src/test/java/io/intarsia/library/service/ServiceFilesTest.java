@@ -20,6 +20,7 @@ import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.session.LocalCoordination;
+import io.intarsia.testing.TestKeys;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -157,7 +158,7 @@ class ServiceFilesTest {
 
   @Test
   void encryptsFilesInAnEncryptedStore() throws IOException {
-    Secret secret = Secret.of(new byte[32]);
+    Secret secret = Secret.of(TestKeys.hexadecimal(1));
     try (Library library =
         Libraries.createEncrypted(
                 directory.resolve("store"), StoreOptions.ofChunkSize(1 << 16), secret)

@@ -8,6 +8,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +31,9 @@ class EncryptedPushTest {
 
   private Library encrypted(String name) throws IOException {
     return Libraries.createEncrypted(
-            directory.resolve(name), StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[32]))
+            directory.resolve(name),
+            StoreOptions.ofChunkSize(1 << 16),
+            Secret.of(TestKeys.hexadecimal(1)))
         .library();
   }
 

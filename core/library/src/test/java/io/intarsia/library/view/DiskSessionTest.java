@@ -13,6 +13,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class DiskSessionTest {
     StoreOptions options = StoreOptions.ofChunkSize(16 << 10);
     Library library;
     if (encrypted) {
-      Secret secret = Secret.of(new byte[32]);
+      Secret secret = Secret.of(TestKeys.hexadecimal(1));
       keys = () -> secret;
       library = Libraries.createEncrypted(store, options, secret).library();
     } else {

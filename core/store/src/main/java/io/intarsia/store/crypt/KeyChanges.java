@@ -71,6 +71,7 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
    * @throws KeyException if the secret already has a slot, or all slots are in use
    */
   public int add(Secret secret) throws IOException {
+    secret.requireSound();
     requireNew(secret, keys.reload().file()); // takes too long to be done under the lock
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(raw, KeyFile.KEY);
@@ -92,11 +93,16 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
     }
   }
 
+  /** A slot with a flawed form of the secret does not count, so that it can be replaced. */
   private static void requireNew(Secret secret, KeyFile file) throws KeyException {
-    for (KeySlot slot : file.slots()) {
-      if (slot.isFor(secret) && SlotKey.of(secret, slot).unwrap(slot, file.storeId()) != null) {
-        throw new KeyException(
-            "the store already has this key (ID " + slot.id() + "): specify a different one");
+    for (Secret form : secret.variants()) {
+      for (KeySlot slot : file.slots()) {
+        if (form.flaw() == null
+            && slot.isFor(form)
+            && SlotKey.of(form, slot).unwrap(slot, file.storeId()) != null) {
+          throw new KeyException(
+              "the store already has this key (ID " + slot.id() + "): specify a different one");
+        }
       }
     }
   }

@@ -56,17 +56,33 @@ public final class KeyRing implements StoreKeys {
     KeyCopies copies = KeyCopies.forOpening(raw, storeId);
     copies.requireUsable(); // before a key is asked for
     Secret given = source.secret();
+    KeyRing keys = open(raw, storeId, copies, given, source);
+    Secret other = keys == null ? source.alternative() : null;
+    if (other != null) {
+      given = other;
+      keys = open(raw, storeId, copies, given, source);
+    }
+    if (keys == null) {
+      throw new KeyException("wrong passphrase or key: " + given.mismatch());
+    }
+    return keys;
+  }
+
+  private static @Nullable KeyRing open(
+      BlobStore raw, byte @Nullable [] storeId, KeyCopies copies, Secret given, KeySource source)
+      throws IOException {
     for (Secret secret : given.variants()) {
       KeyRing keys = copies.open((name, file) -> open(raw, storeId, name, file, secret));
       if (keys != null) {
         keys.replacement = new KeyReplacement(source);
+        Secret.Flaw flaw = secret.flaw();
+        if (flaw != null) {
+          source.warn(flaw.advice(keys.slotId()));
+        }
         return keys;
       }
     }
-    String mistake = given.typed().mistake();
-    throw new KeyException(
-        "wrong passphrase or key: "
-            + (mistake == null ? "no key slot of the store matches" : mistake));
+    return null;
   }
 
   private static @Nullable KeyRing open(

@@ -17,9 +17,18 @@ public interface KeySource {
   Secret secret() throws IOException;
 
   /**
-   * Reads the key file or runs the key command again. Null if the key came from a prompt or a pipe.
+   * Obtains the key anew, because the store no longer accepts it: reads the key file or runs the
+   * key command again, but never prompts. Null if that is impossible, as for a pipe.
    */
   default @Nullable Secret reread() throws IOException {
     return secret();
   }
+
+  /** Another key to try if {@link #secret} does not open the store, or null. */
+  default @Nullable Secret alternative() throws IOException {
+    return null;
+  }
+
+  /** Receives the advice to replace a key that is weak or depends on its encoding. */
+  default void warn(String message) {}
 }

@@ -1,142 +1,147 @@
 package io.intarsia.store.crypt;
 
 import io.intarsia.store.error.KeyException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** The secret that opens an encrypted store: a passphrase or a random key. */
+/** The secret that opens an encrypted store: a passphrase, a binary key or a hexadecimal key. */
 public final class Secret {
   /** In bytes. */
   public static final int MAX_LENGTH = 4096;
 
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private final byte[] bytes;
   private final boolean random;
-  private final List<Secret> legacyForms;
+  private final @Nullable Flaw flaw;
+  private final List<Secret> earlierForms;
 
-  private Secret(byte[] bytes, boolean random) {
-    this(bytes, random, List.of());
+  /** Why a secret must not become a new key, and why a key that has it should be replaced. */
+  enum Flaw {
+    BLANK("is blank", "check the file or command that supplies it"),
+    UNDECODED(
+        "has characters that could not be decoded",
+        "use UTF-8, or a locale that matches the terminal"),
+    CONTROLS("contains control characters", "type it again without cursor or function keys"),
+    NOT_TEXT(
+        "is neither UTF-8 text nor a binary key of at least 32 bytes",
+        "save the passphrase as UTF-8"),
+    NOT_STRETCHED("is text that is not protected by Argon2id", "save the passphrase as UTF-8"),
+    NOT_NORMALIZED("depends on how its text was saved", "save the passphrase as UTF-8");
+
+    private final String cause;
+    private final String remedy;
+
+    Flaw(String cause, String remedy) {
+      this.cause = cause;
+      this.remedy = remedy;
+    }
+
+    String advice(int slotId) {
+      return "key %d %s; replace it: run 'intarsia key add', and then 'intarsia key remove %d'"
+          .formatted(slotId, cause, slotId);
+    }
   }
 
-  private Secret(byte[] bytes, boolean random, List<Secret> legacyForms) {
+  Secret(byte[] bytes, boolean random, @Nullable Flaw flaw) {
+    this(bytes, random, flaw, List.of());
+  }
+
+  private Secret(byte[] bytes, boolean random, @Nullable Flaw flaw, List<Secret> earlierForms) {
     this.bytes = bytes;
     this.random = random;
-    this.legacyForms = legacyForms;
+    this.flaw = flaw;
+    this.earlierForms = earlierForms;
   }
 
   /**
-   * Parses a secret. Text is a trimmed passphrase, unless it is 64 hexadecimal digits (ignoring
-   * hyphens). Binary data of at least 32 bytes is a random key.
+   * Parses the content of a key file. Text is a passphrase, which is trimmed and normalized, unless
+   * it is 64 hexadecimal digits (ignoring hyphens). Other data is a binary key. Blank text, and
+   * binary data of less than 32 bytes, can open a store but cannot become a new key.
    *
    * @throws KeyException if it is empty or longer than {@link #MAX_LENGTH}
    */
   public static Secret of(byte[] bytes) throws KeyException {
-    if (bytes.length > MAX_LENGTH) {
-      throw new KeyException("a key can have at most " + MAX_LENGTH + " bytes");
+    List<Secret> earlier = EarlierSecrets.of(requireShort(bytes));
+    String text = SecretText.decode(bytes);
+    if (text != null && !SecretText.hasControls(text.strip())) {
+      return ofText(text, earlier);
     }
-    Secret exact = exact(bytes);
-    String text;
-    try {
-      text = decode(bytes).strip();
-    } catch (CharacterCodingException e) {
-      return exact;
-    }
-    if (text.isEmpty() || hasControls(text)) {
-      return exact;
-    }
-    Secret clean = exact(text.getBytes(StandardCharsets.UTF_8));
-    Set<Secret> legacyForms = new LinkedHashSet<>();
-    legacyForms.add(exact);
-    legacyForms.add(exact((BYTE_ORDER_MARK + text).getBytes(StandardCharsets.UTF_8)));
-    for (String form :
-        List.of(
-            "%s\r\n",
-            "%s\n",
-            "%s",
-            BYTE_ORDER_MARK + "%s\r\n",
-            BYTE_ORDER_MARK + "%s\n",
-            BYTE_ORDER_MARK + "%s")) {
-      for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-        Secret wide = exact(form.replace("%s", text).getBytes(charset));
-        if (wide.random) { // a passphrase takes a tenth of a second to try
-          legacyForms.add(wide);
-        }
-      }
-    }
-    legacyForms.remove(clean);
-    return new Secret(clean.bytes, clean.random, List.copyOf(legacyForms));
-  }
-
-  /** Key slots depend on these rules, which docs/internals/formats/encryption.md specifies. */
-  private static String decode(byte[] bytes) throws CharacterCodingException {
-    int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
-    Charset charset = StandardCharsets.UTF_8;
-    if (mark == 0xFEFF || hasZeroBytesAt(bytes, 0)) {
-      charset = StandardCharsets.UTF_16BE;
-    } else if (mark == 0xFFFE || hasZeroBytesAt(bytes, 1)) {
-      charset = StandardCharsets.UTF_16LE;
-    }
-    String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    return (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).replace("\r\n", "\n");
-  }
-
-  /** Whether at least half of the bytes at even or odd offsets are zero, as in Latin UTF-16. */
-  private static boolean hasZeroBytesAt(byte[] bytes, int first) {
-    int zeros = 0;
-    for (int at = first; at < bytes.length; at += 2) {
-      zeros += bytes[at] == 0 ? 1 : 0;
-    }
-    return bytes.length > 0 && bytes.length % 2 == 0 && zeros * 4 >= bytes.length;
-  }
-
-  private static boolean hasControls(String text) {
-    return text.chars().anyMatch(one -> one < ' ' && one != '\n' && one != '\r' && one != '\t');
+    Flaw flaw = bytes.length < Primitives.KEY_LENGTH ? Flaw.NOT_TEXT : null;
+    return new Secret(bytes.clone(), false, flaw, earlier);
   }
 
   /**
-   * The variants to try: the trimmed text first, then with what a key file may have added, then as
-   * a key in any grouping. That comes last, because such text is a valid passphrase too.
+   * Parses a line from a terminal, which is never a binary key.
+   *
+   * @param asUtf8 the same bytes read as UTF-8, with U+FFFD for each invalid sequence
+   * @throws KeyException if it is empty or longer than {@link #MAX_LENGTH}
+   */
+  public static Secret typed(String text, String asUtf8) throws KeyException {
+    return ofText(text, EarlierSecrets.of(requireShort(asUtf8.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private static byte[] requireShort(byte[] bytes) throws KeyException {
+    if (bytes.length > MAX_LENGTH) {
+      throw new KeyException("a key can have at most " + MAX_LENGTH + " bytes");
+    }
+    return bytes;
+  }
+
+  private static Secret ofText(String text, List<Secret> earlier) {
+    String normal = SecretText.normalize(text);
+    byte[] key = SecretText.hexadecimalKey(normal);
+    return key != null
+        ? new Secret(key, true, null, earlier)
+        : new Secret(
+            normal.getBytes(StandardCharsets.UTF_8), false, SecretText.flaw(normal), earlier);
+  }
+
+  /** Throws {@link KeyException} if this secret must not become a new key. */
+  public void requireSound() throws KeyException {
+    if (flaw != null) {
+      throw new KeyException("the new key " + flaw.cause + "; " + flaw.remedy);
+    }
+  }
+
+  /**
+   * The forms to try: this one, those of earlier releases, and then the text as a key in any
+   * grouping. That comes last, because such text is a valid passphrase too. A sound form that needs
+   * no stretching comes first, since it takes no time.
    */
   List<Secret> variants() {
-    List<Secret> all = new ArrayList<>(List.of(this));
-    all.addAll(legacyForms);
-    byte[] key = typed().key();
-    if (key != null) {
-      all.add(new Secret(key, true));
+    Set<Secret> all = new LinkedHashSet<>();
+    for (Secret form : earlierForms) {
+      if (form.random && form.flaw == null) {
+        all.add(form);
+      }
     }
-    return all;
+    all.add(this);
+    all.addAll(earlierForms);
+    if (!random) {
+      byte[] key = typed().key();
+      if (key != null) {
+        all.add(new Secret(key, true, null));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  /** Why this secret may have opened no slot. */
+  String mismatch() {
+    String mistake = typed().mistake();
+    if (mistake != null) {
+      return mistake;
+    }
+    return flaw == null ? "no key slot of the store matches" : "it " + flaw.cause;
   }
 
   /** Bytes that are not UTF-8, such as the dashes of Windows-1252, count as separators. */
-  TypedKey typed() {
+  private TypedKey typed() {
     return new TypedKey(new String(bytes, StandardCharsets.UTF_8));
-  }
-
-  /** Uses the bytes unchanged, except for one trailing line ending. */
-  private static Secret exact(byte[] bytes) throws KeyException {
-    if (!isText(bytes)) {
-      return new Secret(bytes.clone(), bytes.length >= Primitives.KEY_LENGTH);
-    }
-    String text = new String(bytes, StandardCharsets.UTF_8);
-    text = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-    text = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
-    if (text.isEmpty()) {
-      throw new KeyException("the key is empty");
-    }
-    String digits = text.strip().replace("-", "");
-    return digits.length() == 2 * Primitives.KEY_LENGTH
-            && digits.chars().allMatch(HexFormat::isHexDigit)
-        ? new Secret(HexFormat.of().parseHex(digits), true)
-        : new Secret(text.getBytes(StandardCharsets.UTF_8), false);
   }
 
   /** Formats a random key for people: eight groups of eight digits. */
@@ -153,23 +158,13 @@ public final class Secret {
     return bytes;
   }
 
-  /** Whether this is a random key, which needs no stretching. */
+  /** Whether it is used without stretching. */
   boolean isRandom() {
     return random;
   }
 
-  private static boolean isText(byte[] bytes) {
-    for (byte one : bytes) {
-      if (one >= 0 && one < ' ' && one != '\n' && one != '\r' && one != '\t') {
-        return false;
-      }
-    }
-    try {
-      var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return true;
-    } catch (CharacterCodingException e) {
-      return false;
-    }
+  @Nullable Flaw flaw() {
+    return flaw;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.intarsia.store.blob;
 
 import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 
@@ -10,7 +11,7 @@ class SealedBlobsTest extends BlobStoreContract {
   @Override
   public BlobStore blobs() throws IOException {
     MemoryBlobs raw = new MemoryBlobs();
-    Secret secret = Secret.of(new byte[32]);
+    Secret secret = Secret.of(TestKeys.hexadecimal(1));
     return KeyChanges.create(raw, FileSystems.getDefault(), new byte[16], secret).keys().blobs(raw);
   }
 }

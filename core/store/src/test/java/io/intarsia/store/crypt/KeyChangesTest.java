@@ -13,6 +13,7 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.LocalCoordination;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,14 +45,15 @@ class KeyChangesTest {
   }
 
   private static Secret random(int number) throws KeyException {
-    byte[] key = new byte[40];
-    new Random(number).nextBytes(key);
-    key[0] = 0; // binary, so not a passphrase
-    return Secret.of(key);
+    return Secret.of(TestKeys.hexadecimal(number));
   }
 
   private static Secret passphrase(String words) throws KeyException {
     return Secret.of(words.getBytes(UTF_8));
+  }
+
+  private static Secret rawSecret(String words) {
+    return new Secret(words.getBytes(UTF_8), false, null);
   }
 
   private KeyRing open(Secret secret) throws IOException {
@@ -120,16 +121,27 @@ class KeyChangesTest {
     for (var typed :
         List.of(Map.entry(UTF_8, "correct horse"), Map.entry(UTF_16LE, "a battery staple"))) {
       byte[] file = ("\uFEFF" + typed.getValue() + "\r\n").getBytes(typed.getKey());
-      Secret older = Secret.of(file).variants().get(1);
+      Secret older =
+          typed.getKey().equals(UTF_8)
+              ? rawSecret("\uFEFF" + typed.getValue())
+              : new Secret(file, true, null);
       assertThat(older).isNotEqualTo(Secret.of(file));
       int slot = changes.add(older);
       assertThat(open(Secret.of(file)).slotId()).isEqualTo(slot);
       assertThat(open(passphrase(typed.getValue())).slotId()).isEqualTo(slot);
       changes.remove(slot); // each further slot costs every attempt an Argon2 run
     }
-    int spaces = changes.add(Secret.of(" words  \n".getBytes(UTF_8)).variants().get(1));
+    int spaces = changes.add(rawSecret(" words  "));
     assertThat(open(passphrase(" words  ")).slotId()).isEqualTo(spaces);
     assertThatThrownBy(() -> open(passphrase("words"))).isInstanceOf(KeyException.class);
+  }
+
+  @Test
+  void stretchesANewBinaryKey() throws IOException {
+    KeyChanges changes = changes(open(random(1)));
+    int slot = changes.add(Secret.of(new byte[32]));
+    assertThat(changes.list().getLast().kind()).isEqualTo("passphrase");
+    assertThat(open(Secret.of(new byte[32])).slotId()).isEqualTo(slot);
   }
 
   @Test

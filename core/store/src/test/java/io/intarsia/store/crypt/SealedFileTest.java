@@ -9,6 +9,7 @@ import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlobs;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.testing.TestKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +45,9 @@ class SealedFileTest {
   void open() throws IOException {
     Arrays.fill(DATA_KEY, (byte) 7);
     KeyRing made =
-        KeyChanges.create(raw, FileSystems.getDefault(), STORE_ID, Secret.of(new byte[32])).keys();
+        KeyChanges.create(
+                raw, FileSystems.getDefault(), STORE_ID, Secret.of(TestKeys.hexadecimal(1)))
+            .keys();
     KeyRing.Opened opened = made.reload();
     KeySet set = new KeySet(new byte[32], new byte[32], List.of(DATA_KEY));
     keys =

@@ -32,12 +32,28 @@ class SecretTest {
   }
 
   @Test
-  void treatsAtLeast32BinaryBytesAsRandomKey() throws KeyException {
-    byte[] key = new byte[32];
-    assertThat(Secret.of(key).isRandom()).isTrue();
-    assertThat(Secret.of(new byte[31]).isRandom()).isFalse();
-    key[0] = (byte) 0xff;
-    assertThat(Secret.of(key).isRandom()).isTrue();
+  void normalizesAccentsAndSpaces() throws KeyException {
+    assertThat(text("gru\u0308n\u00A0und blau\u3000")).isEqualTo(text("grün und blau"));
+    assertThat(Secret.typed("gru\u0308n", "gru\u0308n")).isEqualTo(text("grün"));
+    assertThat(text("x²")).isNotEqualTo(text("x2"));
+  }
+
+  @Test
+  void refusesBlankAndUndecodableNewKeys() throws KeyException {
+    for (String blank : List.of(" ", "\n\n", "\uFEFF\r\n", "\u00A0\u200B", " ".repeat(40))) {
+      for (Charset charset : List.of(UTF_8, UTF_16LE)) {
+        Secret secret = Secret.of(("\uFEFF" + blank).getBytes(charset));
+        assertThatThrownBy(secret::requireSound).hasMessageContaining("is blank");
+      }
+    }
+    assertThatThrownBy(text("gr\uFFFDn")::requireSound).hasMessageContaining("not be decoded");
+    String edited = "a long line that was edited with a cursor key\033[D";
+    assertThatThrownBy(Secret.typed(edited, edited)::requireSound)
+        .hasMessageContaining("control characters");
+    for (byte[] bytes : List.of(new byte[31], new byte[] {'g', 'r', (byte) 0xfc, 'n'})) {
+      assertThatThrownBy(Secret.of(bytes)::requireSound).hasMessageContaining("neither UTF-8");
+    }
+    Secret.of(new byte[32]).requireSound();
   }
 
   @Test

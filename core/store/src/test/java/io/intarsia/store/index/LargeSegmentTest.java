@@ -15,6 +15,7 @@ import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.pack.PackLayout;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -57,7 +58,8 @@ class LargeSegmentTest {
   void readsEncryptedSegmentByPageAndDetectsCorruption() throws IOException {
     MemoryBlobs raw = new MemoryBlobs();
     BlobStore sealed =
-        KeyChanges.create(raw, FileSystems.getDefault(), new byte[16], Secret.of(new byte[32]))
+        KeyChanges.create(
+                raw, FileSystems.getDefault(), new byte[16], Secret.of(TestKeys.hexadecimal(1)))
             .keys()
             .blobs(raw);
     List<Fingerprint> fingerprints = write(sealed);

@@ -13,6 +13,7 @@ import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,7 +26,7 @@ final class Keys {
   private static final long FIRST = 1;
 
   private static final int MAX_KEYS = 20;
-  private static final int SECRET_LENGTH = 40;
+  private static final int SECRET_LENGTH = 32;
 
   private final boolean encrypted;
   private final Model model = new Model();
@@ -94,9 +95,9 @@ final class Keys {
   private static Secret secret(long number) {
     byte[] bytes = new byte[SECRET_LENGTH];
     new Random(number).nextBytes(bytes);
-    bytes[0] = 0; // binary, so that key stretching is skipped
     try {
-      return Secret.of(bytes);
+      // A hexadecimal key is not stretched.
+      return Secret.of(HexFormat.of().formatHex(bytes).getBytes(StandardCharsets.US_ASCII));
     } catch (KeyException e) {
       throw new IllegalStateException(e);
     }

@@ -11,6 +11,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +50,8 @@ class DamageMarksTest {
     Path directory = temporary.resolve("store");
     StoreKeys keys;
     try (Store store =
-        Store.createEncrypted(StoreBackend.of(directory), OPTIONS, Secret.of(new byte[32]))
+        Store.createEncrypted(
+                StoreBackend.of(directory), OPTIONS, Secret.of(TestKeys.hexadecimal(1)))
             .store()) {
       keys = store.parts().keys();
     }

@@ -11,6 +11,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ class DerivedFactsTest {
   @Test
   void encryptsFactsInAnEncryptedStore() throws IOException {
     Path directory = temporary.resolve("store");
-    Secret secret = Secret.of(new byte[32]);
+    Secret secret = Secret.of(TestKeys.hexadecimal(1));
     Fingerprint id = Fingerprint.ofChunk(new byte[1], 0, 1);
     byte[] fact = "openssl".getBytes(StandardCharsets.UTF_8);
     try (Store store = Store.createEncrypted(StoreBackend.of(directory), OPTIONS, secret).store()) {

@@ -1,10 +1,10 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.libvirt.OwnScope;
+import io.intarsia.bytes.process.ProgramInput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +36,7 @@ final class DetachedProcess implements DiskService {
       undo.createFile(log);
     }
     ProcessBuilder builder =
-        OwnScope.of(words)
-            .redirectInput(new File("/dev/null"))
+        ProgramInput.none(OwnScope.of(words))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(task.program().variables());

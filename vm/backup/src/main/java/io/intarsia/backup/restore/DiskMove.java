@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;
@@ -88,7 +89,7 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
               "the copy is making no progress; waiting for up to a day, in case the store is unreachable");
         }
       }
-      return copy.exitValue() == 0 ? null : copy.errorReader().readAllAsString().strip();
+      return copy.exitValue() == 0 ? null : ProgramOutput.errors(copy).strip();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "interrupted";

@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.nbd.NbdAddress;
@@ -61,8 +62,7 @@ record ServedImage(HostImage image, Path socket) {
       stop(server);
     }
     if (server.isAlive() || server.exitValue() != 0 || result == null) {
-      String reason =
-          server.isAlive() ? "qemu-nbd does not exit" : server.errorReader().readAllAsString();
+      String reason = server.isAlive() ? "qemu-nbd does not exit" : ProgramOutput.errors(server);
       throw new LibraryException("cannot " + verb + " " + image.path() + ": " + reason.strip());
     }
     return result;

@@ -5,11 +5,11 @@ import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -48,7 +48,7 @@ final class Freeze implements AutoCloseable {
   private Freeze(Process process, Consumer<String> warnings) {
     this.process = process;
     this.warnings = warnings;
-    BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
+    BufferedReader lines = ProgramOutput.lines(process);
     Thread.ofPlatform()
         .daemon()
         .start(() -> {

@@ -2,6 +2,7 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.library.error.LibraryException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class Guard implements AutoCloseable {
   private Guard(Process process) {
     this.process = process;
     this.commands = process.outputWriter(StandardCharsets.UTF_8);
-    this.replies = process.inputReader(StandardCharsets.UTF_8);
+    this.replies = ProgramOutput.lines(process);
   }
 
   /**
@@ -89,7 +90,7 @@ final class Guard implements AutoCloseable {
   }
 
   private String failure() throws IOException {
-    String message = process.errorReader().readAllAsString().strip();
+    String message = ProgramOutput.errors(process).strip();
     return message.isEmpty() ? "flock exited with status " + process.exitValue() : message;
   }
 

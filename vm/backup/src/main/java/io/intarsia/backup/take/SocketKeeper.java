@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.process.ProgramInput;
 import io.intarsia.bytes.process.Programs;
 import java.io.Closeable;
 import java.io.IOException;
@@ -77,8 +78,8 @@ final class SocketKeeper implements Closeable {
     }
     try {
       return Programs.start(
-          OwnScope.of(List.of("setsid", "sh", "-c", SCRIPT, "intarsia-socket"))
-              .redirectInput(ProcessBuilder.Redirect.INHERIT)
+          ProgramInput.inherited(
+                  OwnScope.of(List.of("setsid", "sh", "-c", SCRIPT, "intarsia-socket")))
               .redirectError(ProcessBuilder.Redirect.DISCARD));
     } finally {
       call(LibC.DUP2, input, 0, 0);

@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.ProgramOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -170,7 +171,7 @@ final class TransientDomain implements AutoCloseable {
     } catch (IOException e) {
       // It has already exited; its output says why.
     }
-    BufferedReader out = connection.inputReader(StandardCharsets.UTF_8);
+    BufferedReader out = ProgramOutput.lines(connection);
     List<String> lines = new ArrayList<>();
     for (String line = out.readLine();
         line != null && !line.contains("that is all");

@@ -1,5 +1,7 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -23,7 +25,7 @@ record AttachedSsh(Process ssh, @Nullable Process cat) {
   private static final String CAT = "trap '' HUP INT TERM; exec cat";
 
   static AttachedSsh start(ProcessBuilder ssh) throws IOException {
-    ssh.inheritIO();
+    ProgramOutput.inherited(ProgramInput.inherited(ssh));
     int type = (int) Files.getAttribute(Path.of("/proc/self/fd/1"), "unix:mode") & TYPE;
     if (type == PIPE || type == SOCKET || GuestCommand.isTerminal(1)) {
       return new AttachedSsh(Programs.start(ssh), null);
@@ -32,7 +34,7 @@ record AttachedSsh(Process ssh, @Nullable Process cat) {
         Programs.startPipeline(
             List.of(
                 ssh.redirectOutput(Redirect.PIPE),
-                new ProcessBuilder("sh", "-c", CAT).inheritIO().redirectInput(Redirect.PIPE)));
+                ProgramOutput.inherited(new ProcessBuilder("sh", "-c", CAT))));
     return new AttachedSsh(pipeline.getFirst(), pipeline.getLast());
   }
 

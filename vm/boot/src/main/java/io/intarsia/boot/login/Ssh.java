@@ -2,11 +2,11 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
+import io.intarsia.bytes.process.ProgramInput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -109,8 +109,7 @@ record Ssh(Path directory, int port, Duration timeout) {
   private Process start(String command, int connectSeconds, Redirect errors) throws IOException {
     List<String> arguments = List.of("--", DESTINATION, LoginShell.command(command));
     return Programs.start(
-        program(STOP_WITH_PARENT, "ssh", connectSeconds, arguments)
-            .redirectInput(new File("/dev/null"))
+        ProgramInput.none(program(STOP_WITH_PARENT, "ssh", connectSeconds, arguments))
             .redirectOutput(Redirect.DISCARD)
             .redirectError(errors));
   }
@@ -123,8 +122,8 @@ record Ssh(Path directory, int port, Duration timeout) {
     arguments.add("--");
     arguments.addAll(operands);
     return Programs.start(
-        program(STOP_WITH_PARENT, "scp", CONNECT_SECONDS, arguments)
-            .inheritIO()
+        ProgramInput.ifTerminal(program(STOP_WITH_PARENT, "scp", CONNECT_SECONDS, arguments))
+            .redirectError(Redirect.INHERIT)
             .redirectOutput(quiet ? Redirect.DISCARD : Redirect.INHERIT)); // the progress meter
   }
 

@@ -1,10 +1,11 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,10 +44,8 @@ public final class TerminalModes {
     command.addAll(List.of(arguments));
     Process stty =
         Programs.start(
-            new ProcessBuilder(command)
-                .redirectInput(Redirect.INHERIT)
-                .redirectError(Redirect.DISCARD));
-    String output = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            ProgramInput.inherited(new ProcessBuilder(command)).redirectError(Redirect.DISCARD));
+    String output = ProgramOutput.text(stty);
     stty.onExit().join();
     return output.strip();
   }

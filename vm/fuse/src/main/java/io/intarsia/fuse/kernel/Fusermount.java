@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
@@ -68,8 +69,7 @@ record Fusermount(Native system) {
         Programs.start(
             new ProcessBuilder(PROGRAM, lazy ? "-uz" : "-u", "--", directory.toString())
                 .redirectErrorStream(true));
-    String message =
-        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    String message = ProgramOutput.text(process).strip();
     try {
       if (process.waitFor() != 0) {
         throw new IOException(message.isEmpty() ? PROGRAM + " failed" : message);

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.edit;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.fuse.kernel.ForeignProgram;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -39,7 +41,8 @@ public final class DiskCommand {
         words.add(word);
       }
     }
-    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    ProcessBuilder builder =
+        ProgramOutput.inherited(ProgramInput.inherited(new ProcessBuilder(words)));
     ForeignProgram.restoreEnvironment(builder.environment());
     builder.environment().keySet().removeIf(name -> name.startsWith("INTARSIA_"));
     // Through libvirt, libguestfs would run QEMU as a user who cannot open the files.

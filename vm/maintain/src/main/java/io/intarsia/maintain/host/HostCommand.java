@@ -1,5 +1,7 @@
 package io.intarsia.maintain.host;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.fuse.kernel.ForeignProgram;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,12 +47,13 @@ public final class HostCommand {
     if (redirectsOutput) {
       arguments.addAll(0, List.of("sh", "-c", "exec \"$@\" >&2", "sh"));
     }
-    return run(new ProcessBuilder(arguments).inheritIO());
+    return run(ProgramOutput.inherited(ProgramInput.inherited(new ProcessBuilder(arguments))));
   }
 
   /** Runs the command, discarding its output. */
   public boolean succeeds() throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
+    ProcessBuilder builder =
+        ProgramInput.none(new ProcessBuilder(arguments)).redirectErrorStream(true);
     return run(builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)) == 0;
   }
 

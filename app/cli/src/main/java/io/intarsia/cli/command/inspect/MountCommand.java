@@ -1,7 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
-import io.intarsia.bytes.process.Programs;
 import io.intarsia.cli.command.BackendArguments;
+import io.intarsia.cli.command.BackgroundCommand;
 import io.intarsia.cli.command.DiskServer;
 import io.intarsia.cli.command.KeyWatch;
 import io.intarsia.cli.terminal.Signals;
@@ -32,21 +32,16 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.edit.FlushImage;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
 public final class MountCommand extends LibraryCommand {
-  /** Set in the environment of the background process, so that it does not fork again. */
-  private static final String IN_BACKGROUND = "INTARSIA_IN_BACKGROUND";
-
   /** Files that other users may have created must not confer root privileges. */
   private static final Set<MountFlag> UNTRUSTED =
       EnumSet.of(MountFlag.NO_SETUID, MountFlag.NO_DEVICES);
@@ -142,7 +137,7 @@ public final class MountCommand extends LibraryCommand {
   @Override
   protected LibraryServices open() throws IOException {
     boolean showsDisks = second.isAbsent() || writable.get();
-    if (showsDisks && !mustFork()) {
+    if (showsDisks) {
       DiskServer.prepare();
     }
     return super.open();
@@ -167,31 +162,16 @@ public final class MountCommand extends LibraryCommand {
         "--store-after and --store-over require --live");
   }
 
-  private boolean mustFork() {
-    return background.get() && !program.streams().environment().containsKey(IN_BACKGROUND);
-  }
-
-  /** Reruns this command as a background process, and waits until it has mounted or failed. */
-  private int fork() throws IOException {
+  /** The background process opens the store and obtains its key. */
+  @Override
+  public Integer call() throws IOException {
+    if (!background.get() || BackgroundCommand.isThisProcess(program)) {
+      return super.call();
+    }
+    check();
     ServerProcess.servesDisks();
-    String[] words = Files.readString(Path.of("/proc/self/cmdline")).split("\0", -1);
-    ProcessBuilder builder = new ProcessBuilder(Arrays.copyOf(words, words.length - 1));
-    builder.environment().put(IN_BACKGROUND, "1");
-    Process process =
-        Programs.start(
-            builder
-                .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT));
-    byte[] output = process.getInputStream().readAllBytes();
-    try (TextOutput text = report()) {
-      text.text(output);
-    }
-    try {
-      return output.length > 0 ? ExitStatus.DONE : process.waitFor();
-    } catch (InterruptedException e) {
-      process.destroy();
-      throw new InterruptedIOException();
-    }
+    List<String> words = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0", -1));
+    return BackgroundCommand.start(program, words.subList(0, words.size() - 1), !program.isQuiet());
   }
 
   @Override
@@ -200,9 +180,6 @@ public final class MountCommand extends LibraryCommand {
     try (StoreMounts mounts = new StoreMounts(library.directory(), source())) {
       if (unlessMounted.get() && mounts.mountPoints().contains(directory)) {
         return ExitStatus.DONE;
-      }
-      if (mustFork()) {
-        return fork();
       }
       if (background.get() || writable.get()) {
         ServerProcess.lockUntilExit(directory);

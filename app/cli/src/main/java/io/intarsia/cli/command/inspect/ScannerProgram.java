@@ -1,5 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.scan.ContentScanner;
@@ -7,8 +9,6 @@ import io.intarsia.packages.files.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +16,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An external scanner, which receives file names as additional arguments. Each output line that
@@ -42,12 +46,9 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
   public Map<Path, String> scan(List<Path> files) throws IOException {
     List<String> words = new ArrayList<>(List.of("sh", "-c", name + " \"$@\"", "sh"));
     files.forEach(file -> words.add(file.toString()));
-    Path errors = Files.createTempFile("intarsia-scan", ".err");
-    Process process =
-        Programs.start(
-            new ProcessBuilder(words)
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectError(errors.toFile()));
+    Process process = Programs.start(ProgramInput.none(new ProcessBuilder(words)));
+    FutureTask<String> errors = new FutureTask<>(() -> lastError(process));
+    Thread.ofPlatform().daemon().start(errors);
     try {
       Map<Path, String> found = read(process, new HashSet<>(files));
       int status = process.waitFor();
@@ -60,7 +61,6 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
       throw new InterruptedIOException("the scan was interrupted");
     } finally {
       process.destroy();
-      Files.delete(errors);
     }
   }
 
@@ -73,7 +73,7 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
     Map<Path, String> found = new HashMap<>();
     String directory = String.valueOf(files.iterator().next().getParent());
     Pattern name = Pattern.compile(Pattern.quote(directory) + "/[0-9]+-[A-Za-z0-9._+-]*");
-    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+    try (BufferedReader lines = ProgramOutput.lines(process)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         Matcher match = name.matcher(line);
         Path file = match.find() ? Path.of(match.group()) : null;
@@ -94,10 +94,18 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
     return found;
   }
 
-  private String failure(int status, Path errors) throws IOException {
+  private static String lastError(Process process) throws IOException {
+    try (BufferedReader errors = ProgramOutput.errorLines(process)) {
+      return errors.lines().filter(line -> !line.isBlank()).reduce("", (_, last) -> last);
+    }
+  }
+
+  private String failure(int status, Future<String> errors) throws InterruptedException {
     String output;
-    try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
-      output = lines.filter(line -> !line.isBlank()).reduce("", (_, last) -> last);
+    try {
+      output = errors.get(10, TimeUnit.SECONDS); // a child that it has left may hold the pipe open
+    } catch (ExecutionException | TimeoutException e) {
+      output = "";
     }
     return "the scanner '"
         + name

@@ -28,7 +28,6 @@ import io.intarsia.mirror.MirrorResult;
 import io.intarsia.mirror.Rclone;
 import io.intarsia.mirror.Remote;
 import io.intarsia.store.StoreBackend;
-import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.KeyException;
@@ -72,8 +71,6 @@ public final class MirrorCommand extends LibraryCommand {
   private @Nullable MirrorResult restored;
 
   /** Read only once, because it may come from a prompt or a pipe. */
-  private @Nullable Secret secret;
-
   public MirrorCommand(Intarsia program) {
     super(
         program,
@@ -139,18 +136,7 @@ public final class MirrorCommand extends LibraryCommand {
     }
     Path store = program.stores().storeDirectory();
     restored = new MirrorRestore(remote(), store, program.progress()).run(this::checkKey);
-    return LocalServices.of(Libraries.open(store, this::secret));
-  }
-
-  private Secret secret() throws IOException {
-    if (secret == null) {
-      secret = program.stores().keys().secret();
-    }
-    return secret;
-  }
-
-  private boolean isKeyGiven() {
-    return secret != null || program.stores().keys().isConfigured();
+    return LocalServices.of(Libraries.open(store, program.stores().keys()));
   }
 
   private void checkKey(StoreBackend mirror) throws IOException {
@@ -158,9 +144,9 @@ public final class MirrorCommand extends LibraryCommand {
       throw new KeyException(remote() + " is not encrypted; omit --key-file");
     }
     try {
-      StoreKeys.open(mirror, this::secret);
+      StoreKeys.open(mirror, program.stores().keys());
     } catch (KeyException e) {
-      if (isKeyGiven()) {
+      if (program.stores().keys().isAvailable()) {
         throw e;
       }
     } catch (DamagedException e) {
@@ -263,7 +249,7 @@ public final class MirrorCommand extends LibraryCommand {
     String name = Remote.statusName(path.get());
     VerifyResult verified = null;
     try {
-      try (Workspace workspace = new Workspace(library.directory(), this::secret)) {
+      try (Workspace workspace = new Workspace(library.directory(), program.stores().keys())) {
         MirroredRuns.finish(workspace);
         new RestoredMirror(workspace, name).record(!result.isDamaged());
       }
@@ -277,12 +263,12 @@ public final class MirrorCommand extends LibraryCommand {
               : "the restored store needs 'intarsia repair'; verifying its data first");
       verified = library.verify(VerifyRequest.full(), program.progress());
       if (!verified.damaged().isEmpty()) {
-        try (Workspace workspace = new Workspace(library.directory(), this::secret)) {
+        try (Workspace workspace = new Workspace(library.directory(), program.stores().keys())) {
           new RestoredMirror(workspace, name).excludeDamaged();
         }
       }
     } catch (KeyException e) {
-      if (isKeyGiven()) {
+      if (program.stores().keys().isAvailable()) {
         throw e;
       }
       program.note(

@@ -15,7 +15,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.directory.DirectoryMaintenance;
@@ -364,11 +363,11 @@ public final class TransferCommand extends LibraryCommand {
                 mirror == null
                     ? program.stores().place(directory(name))
                     : program.stores().place(mirror),
-                KeyInput.ofOtherStore(
-                    otherKeyFile.orNull(),
-                    isPush ? "--to-key-file" : "--from-key-file",
-                    program.streams(),
-                    program.stores().keys()),
+                program
+                    .stores()
+                    .keys()
+                    .ofOtherStore(
+                        otherKeyFile.orNull(), isPush ? "--to-key-file" : "--from-key-file"),
                 Principal.ofProcess()));
   }
 

@@ -9,6 +9,7 @@ import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
 import io.intarsia.cli.command.AllowAddressOption;
+import io.intarsia.cli.command.BackgroundCommand;
 import io.intarsia.cli.command.VmCommand;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;

@@ -4,6 +4,7 @@ import io.intarsia.boot.login.RunRequest;
 import io.intarsia.boot.login.SavedOptions;
 import io.intarsia.boot.login.UserFiles;
 import io.intarsia.boot.qemu.PortInUseException;
+import io.intarsia.cli.command.BackgroundCommand;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;

@@ -3,6 +3,7 @@ package io.intarsia.cli.command.vms;
 import io.intarsia.boot.login.Run;
 import io.intarsia.boot.login.RunRequest;
 import io.intarsia.bytes.text.ShellQuoting;
+import io.intarsia.cli.command.BackgroundCommand;
 import io.intarsia.cli.command.BootArtifacts;
 import io.intarsia.cli.command.KeyWatch;
 import io.intarsia.cli.terminal.Signals;

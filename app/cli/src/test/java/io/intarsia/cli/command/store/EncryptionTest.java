@@ -11,6 +11,7 @@ import io.intarsia.library.Library;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.frame.Anchor;
+import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -40,10 +41,7 @@ class EncryptionTest {
   @BeforeEach
   void prepare() throws IOException {
     key = home.resolve("my.key");
-    byte[] random = new byte[32];
-    new Random(1).nextBytes(random);
-    random[0] = 0;
-    Files.write(key, random);
+    Files.write(key, TestKeys.hexadecimal(1));
     disk = new byte[8 * CHUNK];
     new Random(2).nextBytes(disk);
     System.arraycopy(MARKER.getBytes(US_ASCII), 0, disk, 3 * CHUNK + 100, MARKER.length());
@@ -53,6 +51,38 @@ class EncryptionTest {
 
   private JsonNode init() {
     return Run.json(home, "--key-file", key.toString(), "init", "--encrypt");
+  }
+
+  @Test
+  void refusesABlankKeyBeforeItCreatesAnything() throws IOException {
+    Path blank = Files.writeString(home.resolve("blank"), " \n");
+    assertThat(runWithKey(blank, "init", "--encrypt").err()).contains("the new key is blank");
+    assertThat(home.resolve(".intarsia")).doesNotExist();
+    init();
+    assertThat(runWithKey(key, "key", "add", "--new-key-file", blank.toString()).err())
+        .contains("the new key is blank");
+  }
+
+  /** Like ssh, this key command reads whatever input it gets. */
+  @Test
+  void aKeyCommandDoesNotConsumeTheDiskOnStandardInput() throws Exception {
+    init();
+    ProcessBuilder checkIn =
+        new ProcessBuilder(
+            System.getProperty("java.home") + "/bin/java",
+            "--enable-native-access=ALL-UNNAMED",
+            "io.intarsia.cli.Main",
+            "--store=.intarsia",
+            "checkin",
+            "-",
+            "piped");
+    checkIn.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    checkIn.environment().put("INTARSIA_KEY_COMMAND", "head -c 4096 >/dev/null; cat my.key");
+    checkIn.directory(home.toFile()).redirectInput(image.toFile()).redirectErrorStream(true);
+    Process process = checkIn.start();
+    String output = process.inputReader(UTF_8).readAllAsString();
+    assertThat(process.waitFor()).as(output).isZero();
+    assertRoundTrip("piped");
   }
 
   @Test
@@ -134,7 +164,7 @@ class EncryptionTest {
     init();
     runSuccessfully("checkin", image.toString(), "disk");
     Path wrong = home.resolve("wrong.key");
-    Files.write(wrong, new byte[40]);
+    Files.write(wrong, TestKeys.hexadecimal(2));
     for (String[] words :
         List.of(
             new String[] {"list"},

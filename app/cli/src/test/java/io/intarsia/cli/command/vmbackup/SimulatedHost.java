@@ -154,7 +154,8 @@ public final class SimulatedHost implements VmHost {
                 stores.apply(Path.of(settings.get(Key.STORE))),
                 new KeyInput(
                     settings.store().keyPath(),
-                    Streams.silent(OutputStream.nullOutputStream(), Map.of())),
+                    Streams.silent(OutputStream.nullOutputStream(), Map.of()),
+                    _ -> {}),
                 Principal.ofProcess()));
       }
 

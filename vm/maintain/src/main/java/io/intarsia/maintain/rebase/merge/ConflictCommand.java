@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase.merge;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -65,7 +67,8 @@ public record ConflictCommand(String command, ThreeTrees trees) {
   private int run(String path, List<Path> files) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("sh", "-c", command + " \"$@\" >&2", "sh"));
     files.forEach(file -> arguments.add(file.toString()));
-    ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
+    ProcessBuilder builder =
+        ProgramOutput.inherited(ProgramInput.ifTerminal(new ProcessBuilder(arguments)));
     builder
         .environment()
         .put("INTARSIA_PATH", new String(SystemFiles.bytes(path), StandardCharsets.UTF_8));

@@ -1,5 +1,7 @@
-package io.intarsia.cli.command.vms;
+package io.intarsia.cli.command;
 
+import io.intarsia.bytes.process.ProgramInput;
+import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.command.Intarsia;
 import io.intarsia.fuse.kernel.ServerProcess;
@@ -7,6 +9,7 @@ import io.intarsia.nightly.process.Launcher;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -28,22 +31,33 @@ public final class BackgroundCommand {
   /** Waits until the process has detached or failed, prints its output, and returns a status. */
   public static int start(Intarsia program) throws IOException {
     List<String> command = new ArrayList<>(Launcher.words());
+    command.addAll(program.line().getParseResult().originalArgs());
+    return start(program, command, true);
+  }
+
+  /** Call it before the key is obtained, so that a pipe or a prompt is left to the new process. */
+  public static int start(Intarsia program, List<String> command, boolean prints)
+      throws IOException {
     // The process does not inherit the descriptors of a shell's <(...).
     String descriptors = "$1/proc/" + ProcessHandle.current().pid() + "/fd/";
-    for (String word : program.line().getParseResult().originalArgs()) {
-      command.add(word.replaceFirst("^(--[a-z-]+=|)/dev/fd/", descriptors));
-    }
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectOutput(Redirect.PIPE);
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            command.stream()
+                .map(word -> word.replaceFirst("^(--[a-z-]+=|)/(dev|proc/self)/fd/", descriptors))
+                .toList());
     builder.environment().putAll(program.streams().environment());
     builder.environment().put(VARIABLE, "1");
-    Process process = Programs.start(builder);
-    FutureTask<byte[]> reading = new FutureTask<>(process.getInputStream()::readAllBytes);
+    Process process =
+        Programs.start(ProgramInput.inherited(builder).redirectError(Redirect.INHERIT));
+    FutureTask<String> reading = new FutureTask<>(() -> ProgramOutput.text(process));
     Thread.ofPlatform().daemon().start(reading);
     try {
-      byte[] output = reading.get();
-      program.streams().out().write(output);
-      program.streams().out().flush();
-      return output.length > 0 ? 0 : process.waitFor();
+      String output = reading.get();
+      if (prints) {
+        program.streams().out().write(output.getBytes(StandardCharsets.UTF_8));
+        program.streams().out().flush();
+      }
+      return output.isEmpty() ? process.waitFor() : 0;
     } catch (ExecutionException e) {
       throw new IOException("cannot read the output of the background process", e);
     } catch (InterruptedException e) {
