@@ -467,7 +467,10 @@ public interface Library extends AutoCloseable {
   /** Creates a new data key for future writes, and returns its number, starting at 1. */
   int rotateKey() throws IOException;
 
-  /** Re-encrypts the data that still uses older data keys. */
+  /**
+   * Re-encrypts the data that still uses older data keys, except for uncommitted writes to live
+   * images. First creates a data key if a key was removed since the last rotation.
+   */
   ReencryptResult reencrypt(Progress progress) throws IOException;
 
   @Override

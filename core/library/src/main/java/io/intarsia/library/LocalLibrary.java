@@ -80,6 +80,7 @@ import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.openstack.CloudImages;
 import io.intarsia.library.overview.CloudOffers;
 import io.intarsia.library.overview.Overview;
@@ -950,12 +951,23 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public int resumeRotation() throws IOException {
+    return asAdministrator().callAlone(workspace -> new KeyManagement(workspace).resumeRotation());
+  }
+
+  @Override
+  public List<String> mirrorsBefore(int dataKey) throws IOException {
+    return asAdministrator().call(workspace -> new MirrorStatuses(workspace).before(dataKey));
+  }
+
+  @Override
   public ReencryptResult reencrypt(Progress progress) throws IOException {
     return asAdministrator()
         .callAlone(workspace -> {
           try (Position position = new Position(progress, "re-encrypting")) {
-            ReencryptResult result =
-                new KeyManagement(workspace).change(keys -> keys.reencrypt(position));
+            KeyManagement management = new KeyManagement(workspace);
+            management.resumeRotation();
+            ReencryptResult result = management.change(keys -> keys.reencrypt(position));
             readCache.discard(_ -> true); // older keys could open its files
             return result;
           }

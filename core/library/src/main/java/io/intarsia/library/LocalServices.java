@@ -79,6 +79,15 @@ public interface LocalServices extends LibraryServices {
    */
   void checkKey() throws IOException;
 
+  /**
+   * Creates a data key unless the last rotation followed the last removal of a key, and returns the
+   * number of the newest. Only for administrators.
+   */
+  int resumeRotation() throws IOException;
+
+  /** The known mirrors that may lack this data key. Only for administrators. */
+  List<String> mirrorsBefore(int dataKey) throws IOException;
+
   /** The files that services, such as the server, keep in the store. Only for administrators. */
   ServiceFiles serviceFiles() throws IOException;
 

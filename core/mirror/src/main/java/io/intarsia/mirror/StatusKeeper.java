@@ -24,11 +24,13 @@ final class StatusKeeper {
   private final MirrorStatuses statuses;
   private final boolean hasStatus;
   private final String destination;
+  private final int dataKeyAtStart;
   private final Set<String> damaged = new TreeSet<>();
   private @Nullable Instant updated;
   private @Nullable Run lastUpdate;
   private @Nullable Run lastCheck;
   private @Nullable MirrorContents contents;
+  private int dataKey = 1;
   private double nextSample;
   private boolean isChecking;
 
@@ -36,11 +38,13 @@ final class StatusKeeper {
     this.workspace = workspace;
     this.statuses = new MirrorStatuses(workspace);
     this.destination = destination;
+    this.dataKeyAtStart = statuses.dataKey();
     MirrorStatuses.Entry saved = statuses.find(destination);
     this.hasStatus = saved != null;
     if (saved != null) {
       MirrorStatus before = saved.status();
       contents = saved.contents();
+      dataKey = saved.dataKey();
       updated = before.updated();
       lastUpdate = before.lastUpdate();
       lastCheck = before.lastCheck();
@@ -131,6 +135,7 @@ final class StatusKeeper {
       } else {
         contents = all;
         updated = taken;
+        dataKey = dataKeyAtStart;
       }
     }
     lastUpdate = run(result);
@@ -176,7 +181,8 @@ final class StatusKeeper {
       if (lastUpdate != null) {
         statuses.save(
             new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample, damaged()),
-            contents);
+            contents,
+            dataKey);
       }
     } catch (IOException e) {
       progress.note("cannot save the mirror's status: " + e.getMessage());

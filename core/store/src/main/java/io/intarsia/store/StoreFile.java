@@ -17,6 +17,7 @@ import static io.intarsia.store.FileTrait.SINGLE_COPY;
 import static io.intarsia.store.FileTrait.UNSEALED;
 
 import io.intarsia.store.crypt.EncryptedFiles;
+import io.intarsia.store.crypt.LastRotation;
 import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.pack.PackLayout;
@@ -105,6 +106,8 @@ public enum StoreFile {
   CATALOG(REBUILDABLE, below("", "catalog(-\\d+)?\\.db(-wal|-shm|-reference)?"), LOCAL, UNSEALED),
   /** The progress and findings of verification. */
   VERIFICATION(REBUILDABLE, named("verified", "damage"), LOCAL, LOGGED_LATER),
+  /** Without it, a re-encryption that follows the removal of a key first rotates again. */
+  LAST_ROTATION(REBUILDABLE, named(LastRotation.KEY), LOCAL, LOGGED_LATER),
   SUSPECT_PACK(REBUILDABLE, below("suspects/"), LOCAL, UNSEALED, LOGGED_LATER),
   SEARCH(REBUILDABLE, below("search/"), LOCAL, LOGGED_LATER),
   READ_CACHE(REBUILDABLE, below("read-cache/"), LOCAL, UNSEALED),

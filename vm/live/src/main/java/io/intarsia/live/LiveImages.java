@@ -17,6 +17,9 @@ import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.overlay.LayeredDisk;
+import io.intarsia.live.overlay.OverlayEpochs;
+import io.intarsia.store.crypt.KeyRing;
+import io.intarsia.store.crypt.StoreKeys;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,6 +50,8 @@ public final class LiveImages implements LiveService {
 
   /** By ID. A closed image still references its caches, so each open evicts the closed ones. */
   private final Map<Long, OpenImage> open = new ConcurrentHashMap<>();
+
+  private final KeyFollower follower = new KeyFollower(open.values());
 
   /** The names of the images that were opened for writing. */
   private final Set<String> used = new TreeSet<>();
@@ -147,6 +152,12 @@ public final class LiveImages implements LiveService {
   @Override
   public void resize(String name, long size) throws IOException {
     LiveRecord live = OtherHosts.toOpen(records(), name);
+    if (directory.exists(live) && !LiveLock.isTaken(directory.of(live))) {
+      OverlayEpochs epochs = OverlayEpochs.of(directory.layers(live));
+      if (epochs.oldest() < epochs.newest()) {
+        commitPrivately(List.of(name)); // a rotation has added a layer, and only one can grow
+      }
+    }
     try (LiveLock _ = LiveLock.take(directory.of(live), name)) {
       LiveRecord now = OtherHosts.toOpen(records(), name);
       new AbsentUsers(library).requireNone(now, "shut down its VM first");
@@ -167,7 +178,7 @@ public final class LiveImages implements LiveService {
       throw new LibraryException(
           "'" + live.name() + "' is already " + before + " bytes; live images cannot shrink");
     }
-    if (!LayeredDisk.extend(directory.layers(live), live.firstLayer(), size, records().key(live))) {
+    if (!LayeredDisk.extend(directory.layers(live), live.firstLayer(), size)) {
       throw new LibraryException(
           "a commit of '"
               + live.name()
@@ -407,8 +418,12 @@ public final class LiveImages implements LiveService {
     open.values().removeIf(OpenImage::isClosed);
     OpenImage image = open.get(live.id());
     if (image == null || !image.enter()) {
+      StoreKeys keys = records().storeKeys();
       image = OpenImage.open(library, directory, groups, live);
       open.put(live.id(), image);
+      if (keys instanceof KeyRing ring) {
+        follower.start(ring);
+      }
     }
     return image;
   }

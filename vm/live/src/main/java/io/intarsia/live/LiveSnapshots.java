@@ -1,5 +1,6 @@
 package io.intarsia.live;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
@@ -23,6 +24,11 @@ public record LiveSnapshots(LibraryServices library) {
    * @return the failures, each beginning with the live image's name
    */
   public List<String> take() throws IOException {
+    return take(_ -> true);
+  }
+
+  /** Like {@link #take()}, for the selected ones among the live images that have writes. */
+  List<String> take(IoFunction<LiveRecord, Boolean> isSelected) throws IOException {
     LiveDirectory directory = new LiveDirectory(library.directory());
     List<String> failures = new ArrayList<>();
     if (directory.ids().isEmpty()) {
@@ -34,8 +40,9 @@ public record LiveSnapshots(LibraryServices library) {
         try {
           if (!done.contains(live.name())
               && !directory.isTemporary(live)
-              && LiveDirectory.hasWrites(directory.of(live))) {
-            done.addAll(take(images, live.name()));
+              && LiveDirectory.hasWrites(directory.of(live))
+              && isSelected.apply(live)) {
+            done.addAll(take(images, directory.of(live), live.name()));
           }
         } catch (InterruptedIOException e) {
           throw e;
@@ -49,7 +56,18 @@ public record LiveSnapshots(LibraryServices library) {
     return failures;
   }
 
-  private static List<String> take(LiveImages images, String name) throws IOException {
+  private static List<String> take(LiveImages images, Path overlay, String name)
+      throws IOException {
+    Owner owner = LiveLock.owner(overlay);
+    if (owner != null) {
+      try {
+        return RemoteCommit.snapshot(owner, name);
+      } catch (IOException e) {
+        if (owner.equals(LiveLock.owner(overlay))) {
+          throw e;
+        }
+      }
+    }
     try {
       images.commitPrivately(List.of(name));
       return List.of(name);

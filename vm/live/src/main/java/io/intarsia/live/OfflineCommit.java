@@ -4,6 +4,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
@@ -26,14 +27,14 @@ record OfflineCommit(LibraryServices library, LiveRecord live, LayerStack disk, 
       int nextLayer,
       Rebase rebase)
       throws IOException {
-    byte[] key = library.liveRecords().key(live);
+    LayerKeys keys = OpenImage.keys(library, live);
     LayerStack disk =
         LayeredDisk.openSealed(
             directory.layers(live),
             live.firstLayer(),
             nextLayer,
             OpenImage.base(library, live),
-            key);
+            keys);
     return new OfflineCommit(library, live, disk, rebase);
   }
 

@@ -9,6 +9,7 @@ import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.OpenDisk;
+import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayFiles;
@@ -23,6 +24,7 @@ final class OpenImage {
   private final LibraryServices library;
   private final LiveLock lock;
   private final Closeable use;
+  private final KeyLease lease;
   private final LayeredDisk disk;
   private final CommitSocket socket;
   private final Semaphore committing = new Semaphore(1);
@@ -46,6 +48,7 @@ final class OpenImage {
     this.live = live;
     this.lock = lock;
     this.use = use;
+    this.lease = new KeyLease(library.liveRecords().host(), live.id());
     this.disk = disk;
     this.socket = socket;
   }
@@ -87,19 +90,21 @@ final class OpenImage {
         live.home() != null
             && OverlayFiles.of(directory.layers(live)).firstLayer() < live.firstLayer()
             && !trySync(library.liveRecords());
-    byte[] key = library.liveRecords().key(live);
+    LayerKeys keys = keys(library, live);
     LayeredDisk disk =
         LayeredDisk.open(
             directory.layers(live),
             live.firstLayer(),
             OpenDisk.forVm(base(library, live)),
-            key,
+            keys,
             keepsCommitted);
     try {
+      disk.followRotation();
       boolean hasWrites = disk.hasWrites();
       CommitSocket socket = CommitSocket.open(directory.of(live));
       OpenImage opened = new OpenImage(library, live, lock, use, disk, socket);
       opened.hasOldWrites = hasWrites;
+      opened.lease.advertise(disk.epoch());
       socket.serve(opened, groups);
       return opened;
     } catch (IOException | RuntimeException e) {
@@ -120,6 +125,16 @@ final class OpenImage {
     return base == null
         ? new MemorySource(live.name(), new byte[0])
         : library.openDisk(base.id(), base.disk());
+  }
+
+  static LayerKeys keys(LibraryServices library, LiveRecord live) throws IOException {
+    return new LayerKeys(library.liveRecords().key(live), library.liveRecords().storeKeys());
+  }
+
+  /** Puts new writes under the newest data key. */
+  void followRotation() throws IOException {
+    disk.followRotation();
+    lease.advertise(disk.epoch());
   }
 
   LayeredDisk disk() {
@@ -207,6 +222,7 @@ final class OpenImage {
     if (users > 0) {
       users = 0;
       try (lock;
+          lease;
           use;
           Closeable _ = this::report;
           disk) {

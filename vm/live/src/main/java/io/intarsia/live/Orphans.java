@@ -8,6 +8,7 @@ import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.OrphanedOverlay;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayFiles;
 import java.io.IOException;
@@ -81,10 +82,11 @@ record Orphans(LibraryServices library, LiveDirectory directory) {
           "the store has no record of the writes in %s for this host, so their base is unknown. If the database was restored, run 'intarsia repair'"
               .formatted(path(orphan)));
     }
+    LayerKeys keys = new LayerKeys(key, library.liveRecords().storeKeys());
     CheckInResult result;
     try (LiveLock _ = LiveLock.take(path(orphan), live.name())) {
       try (LayeredDisk disk =
-          LayeredDisk.open(directory.layers(live), live.firstLayer(), base(live), key)) {
+          LayeredDisk.open(directory.layers(live), live.firstLayer(), base(live), keys, false)) {
         result = Commit.store(library, live, disk.seal(), request, progress);
       }
       delete(orphan);

@@ -5,6 +5,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.DataInputStream;
@@ -32,10 +33,10 @@ record RemoteCommit(
     try {
       int nextLayer = Integer.parseInt(ask(channel, CommitSocket.SEAL));
       LiveRecord live = library.liveRecords().find(name); // no other commit changes it now
-      byte[] key = library.liveRecords().key(live);
+      LayerKeys keys = OpenImage.keys(library, live);
       ByteSource base = OpenImage.base(library, live);
       LayerStack disk =
-          LayeredDisk.openSealed(directory.layers(live), live.firstLayer(), nextLayer, base, key);
+          LayeredDisk.openSealed(directory.layers(live), live.firstLayer(), nextLayer, base, keys);
       return new RemoteCommit(library, directory, live, channel, disk);
     } catch (IOException | RuntimeException e) {
       channel.close();

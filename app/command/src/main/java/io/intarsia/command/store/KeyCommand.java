@@ -11,14 +11,20 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
+import io.intarsia.live.LiveRotation;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.ReencryptResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 public final class KeyCommand extends LibraryCommand {
+  /** Processes look for a new data key every second, and then flush their live images. */
+  private static final Duration WRITER_PATIENCE = Duration.ofSeconds(30);
+
   private final Argument<Action> action =
       parameter("list|add|remove|rotate", Action.class, "The action to perform.");
   private final Argument<Integer> id =
@@ -37,8 +43,8 @@ public final class KeyCommand extends LibraryCommand {
   private final Argument<Boolean> resume =
       flag(
           "--resume",
-          "With --reencrypt: resume an interrupted re-encryption instead of creating another"
-              + " data key.");
+          "With --reencrypt: resume an interrupted re-encryption. Creates another data key only if"
+              + " a key was removed since the last rotation.");
 
   enum Action {
     list,
@@ -128,16 +134,26 @@ public final class KeyCommand extends LibraryCommand {
   }
 
   private int rotate(LibraryServices library) throws IOException {
-    int rotated = resume.get() ? 0 : library.rotateKey();
+    LocalServices local = LocalServices.of(library);
+    int dataKey = resume.get() ? local.resumeRotation() : library.rotateKey();
+    LiveRotation live = new LiveRotation(library, dataKey);
+    List<String> liveFailures = new ArrayList<>(live.awaitWriters(WRITER_PATIENCE));
+    if (reencrypt.get() && liveFailures.isEmpty()) {
+      liveFailures.addAll(live.commitOldWrites());
+    }
     ReencryptResult result =
         reencrypt.get()
             ? library.reencrypt(program.progress())
-            : new ReencryptResult(rotated, 0, List.of());
+            : new ReencryptResult(dataKey, 0, List.of());
+    // No mirror has the files that were just rewritten.
+    List<String> mirrors =
+        local.mirrorsBefore(result.bytes() > 0 ? Integer.MAX_VALUE : result.dataKey());
     printReport(
-        result.damaged().isEmpty(),
+        result.damaged().isEmpty() && liveFailures.isEmpty() && mirrors.isEmpty(),
         json -> {
           json.object().put("dataKey", result.dataKey()).put("reencryptedBytes", result.bytes());
-          json.put("damaged", result.damaged()).endObject();
+          json.put("damaged", result.damaged()).put("liveImageFailures", liveFailures);
+          json.put("outdatedMirrors", mirrors).endObject();
         },
         text -> {
           text.line("new data will be encrypted with data key " + result.dataKey());
@@ -147,7 +163,24 @@ public final class KeyCommand extends LibraryCommand {
           for (String file : result.damaged()) {
             text.line(file + " is damaged and remains encrypted with its old key");
           }
+          for (String failure : liveFailures) {
+            text.line(failure);
+          }
+          for (String mirror : mirrors) {
+            text.line(
+                "the mirror "
+                    + mirror
+                    + " still has the old keys; update it with 'intarsia mirror'");
+          }
         });
-    return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
+    if (!liveFailures.isEmpty()) {
+      program.note(
+          "some live images still use an old key; fix that, then run 'intarsia key rotate"
+              + (reencrypt.get() ? " --reencrypt --resume'" : "' again"));
+    }
+    if (!result.damaged().isEmpty()) {
+      return ExitStatus.DAMAGE_FOUND;
+    }
+    return liveFailures.isEmpty() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 }

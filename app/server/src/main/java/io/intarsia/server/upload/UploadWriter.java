@@ -8,13 +8,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.IntSupplier;
 
 /**
  * Encrypts the body of one request and appends it to an upload.
  *
  * @param lease held by the request that sends the data
  */
-record UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
+record UploadWriter(Path path, UploadRecords records, StoredUpload upload, UploadLease lease) {
   private static final int BUFFER_BYTES = 256 << 10;
 
   /** The number of bytes between checks of the free space. */
@@ -22,7 +23,8 @@ record UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
 
   /** Returns once all data is durable. */
   void copy(long offset, InputStream body) throws IOException {
-    KeyStream stream = new KeyStream(upload.key(), offset);
+    IntSupplier dataKey = records.files().dataKey();
+    StoredUpload keyed = upload;
     byte[] buffer = new byte[BUFFER_BYTES];
     long uncheckedBytes = 0;
     long at = offset;
@@ -39,7 +41,13 @@ record UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
           SpaceReserve.require(path, 0);
           uncheckedBytes = 0;
         }
-        stream.apply(buffer, 0, n);
+        int newest = dataKey.getAsInt();
+        if (keyed.needsKey(at, newest)) {
+          StoredUpload changed = keyed.withNewKey(at, newest);
+          lease.run(() -> records.put(changed));
+          keyed = changed;
+        }
+        keyed.applyKeys(at, buffer, 0, n);
         int length = n;
         long position = at;
         lease.run(() -> FullWrites.write(file, ByteBuffer.wrap(buffer, 0, length), position));

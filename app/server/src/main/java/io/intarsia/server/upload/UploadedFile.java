@@ -8,11 +8,11 @@ import java.nio.file.Path;
 /** Decrypts an upload as it is read. */
 final class UploadedFile implements ByteSource {
   private final ByteSource file;
-  private final byte[] key;
+  private final StoredUpload upload;
 
-  UploadedFile(Path path, byte[] key) throws IOException {
+  UploadedFile(Path path, StoredUpload upload) throws IOException {
     this.file = FileSource.open(path);
-    this.key = key;
+    this.upload = upload;
   }
 
   @Override
@@ -28,7 +28,7 @@ final class UploadedFile implements ByteSource {
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     file.read(offset, target, targetOffset, length);
-    new KeyStream(key, offset).apply(target, targetOffset, length);
+    upload.applyKeys(offset, target, targetOffset, length);
   }
 
   @Override

@@ -75,7 +75,7 @@ public final class Uploads {
     String id = HexFormat.of().formatHex(random);
     StoredUpload upload =
         new StoredUpload(
-            id, user.name(), length, metadata, KeyStream.newKey(), user.atMost().images());
+            id, user.name(), length, metadata, KeyStream.newKey(), user.atMost().images(), null);
     records.put(upload);
     DirectoryOwner.give(Files.createFile(path(id)));
     return snapshot(upload);
@@ -112,7 +112,7 @@ public final class Uploads {
                 + offset);
       }
     });
-    new UploadWriter(path(id), upload, lease).copy(offset, body);
+    new UploadWriter(path(id), records, upload, lease).copy(offset, body);
     return snapshot(upload);
   }
 
@@ -123,7 +123,7 @@ public final class Uploads {
   /** Opens a complete upload for a check-in. */
   public GivenImage open(Principal user, String id) throws IOException {
     requireComplete(user, id);
-    UploadedFile file = new UploadedFile(path(id), findOwned(user, id).key());
+    UploadedFile file = new UploadedFile(path(id), findOwned(user, id));
     return new GivenImage(null, file, BackingFiles.none("the upload"), () -> {});
   }
 

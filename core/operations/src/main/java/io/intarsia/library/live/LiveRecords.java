@@ -3,6 +3,7 @@ package io.intarsia.library.live;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.session.OverlayReports;
 import io.intarsia.store.session.StoreHost;
 import java.io.Closeable;
@@ -28,6 +29,11 @@ public interface LiveRecords {
 
   /** The encryption key of its overlay; empty if the store is not encrypted. */
   byte[] key(LiveRecord live) throws IOException;
+
+  /** The store's keys, from which overlays derive theirs after a rotation. */
+  default StoreKeys storeKeys() throws IOException {
+    return StoreKeys.none();
+  }
 
   /** Durably creates the overlay of a live image, before its record is written. */
   @FunctionalInterface

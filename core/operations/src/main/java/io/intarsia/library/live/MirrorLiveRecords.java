@@ -2,7 +2,9 @@ package io.intarsia.library.live;
 
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.ReadOnlyStoreException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,6 +44,11 @@ public record MirrorLiveRecords(Workspaces workspaces) implements LiveRecords {
   @Override
   public byte[] key(LiveRecord live) throws IOException {
     return read().key(live);
+  }
+
+  @Override
+  public StoreKeys storeKeys() throws IOException {
+    return workspaces.call(Workspace::keys);
   }
 
   @Override

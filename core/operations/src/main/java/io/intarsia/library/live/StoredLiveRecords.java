@@ -28,6 +28,7 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyRing;
+import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.session.StoreHost;
 import java.io.Closeable;
@@ -84,6 +85,11 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
       case LiveTakenOver taken -> taken.key();
       default -> new byte[0];
     };
+  }
+
+  @Override
+  public StoreKeys storeKeys() throws IOException {
+    return workspaces.call(Workspace::keys);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.intarsia.library.mirror.MirrorStatus.Run;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.error.DamagedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -32,8 +33,9 @@ public record MirrorStatuses(Workspace workspace) {
 
   /**
    * @param contents null if unknown
+   * @param dataKey the store's data key when its last complete update began; 1 if unknown
    */
-  public record Entry(MirrorStatus status, @Nullable MirrorContents contents) {}
+  public record Entry(MirrorStatus status, @Nullable MirrorContents contents, int dataKey) {}
 
   /** Whether the store was ever mirrored or restored from a mirror, even if it has no status. */
   public boolean hasMirror() {
@@ -61,12 +63,27 @@ public record MirrorStatuses(Workspace workspace) {
     return all;
   }
 
+  /** The destinations that may lack this data key, and so still have older keys. */
+  public List<String> before(int dataKey) throws IOException {
+    return entries().stream()
+        .filter(entry -> entry.dataKey() < dataKey)
+        .map(entry -> entry.status().destination())
+        .toList();
+  }
+
+  /** The number of the store's data key, for an {@link Entry}. */
+  public int dataKey() throws IOException {
+    return workspace.keys() instanceof KeyRing ring ? ring.epoch() : 1;
+  }
+
   public @Nullable Entry find(String destination) throws IOException {
     return read(key(destination));
   }
 
-  public void save(MirrorStatus status, @Nullable MirrorContents contents) throws IOException {
+  public void save(MirrorStatus status, @Nullable MirrorContents contents, int dataKey)
+      throws IOException {
     Properties values = new Properties();
+    values.setProperty("data-key", Integer.toString(dataKey));
     values.setProperty("destination", status.destination());
     values.setProperty("next-sample", Double.toString(status.nextSample()));
     Instant updated = status.updated();
@@ -113,7 +130,10 @@ public record MirrorStatuses(Workspace workspace) {
               Double.parseDouble(values.getProperty("next-sample", "0")),
               damaged.isEmpty() ? List.of() : List.of(damaged.split(" ", -1)));
       String contents = values.getProperty("contents");
-      return new Entry(status, contents == null ? null : MirrorContents.decode(contents));
+      return new Entry(
+          status,
+          contents == null ? null : MirrorContents.decode(contents),
+          Integer.parseInt(values.getProperty("data-key", "1")));
     } catch (NoSuchFileException
         | DamagedException
         | IllegalArgumentException

@@ -27,7 +27,8 @@ public record RestoredMirror(Workspace workspace, String destination) {
                 : new Run(Instant.now(), Result.FAILED, "the mirror is incomplete");
         MirrorStatus status =
             new MirrorStatus(destination, isComplete ? author.at() : null, run, null, 0, List.of());
-        new MirrorStatuses(workspace).save(status, MirrorContents.upTo(workspace, last));
+        MirrorStatuses statuses = new MirrorStatuses(workspace);
+        statuses.save(status, MirrorContents.upTo(workspace, last), statuses.dataKey());
       }
     } catch (IOException e) {
       DebugLog.ignored("cannot save the status of the restored mirror", e);
@@ -41,7 +42,8 @@ public record RestoredMirror(Workspace workspace, String destination) {
       MirrorStatuses.Entry entry = statuses.find(destination);
       if (entry != null && entry.contents() != null) {
         DamageMarks marks = KnownDamage.of(workspace);
-        statuses.save(entry.status(), entry.contents().filter(id -> marks.lost(id) == 0));
+        statuses.save(
+            entry.status(), entry.contents().filter(id -> marks.lost(id) == 0), entry.dataKey());
       }
     } catch (IOException e) {
       DebugLog.ignored("cannot save the status of the restored mirror", e);

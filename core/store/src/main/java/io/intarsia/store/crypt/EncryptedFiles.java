@@ -1,5 +1,6 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
 import java.util.Comparator;
@@ -18,6 +19,13 @@ public final class EncryptedFiles {
   /** Throws if one of {@link #KEY_FILES} is missing, damaged or of an unknown version. */
   public static void checkKeyFile(BlobStore raw, String file) throws IOException {
     KeyFile.read(raw, file);
+  }
+
+  /** The epoch of the data key that a sealed file is encrypted with. */
+  public static int epoch(BlobStore raw, String file) throws IOException {
+    try (Blob blob = raw.open(file)) {
+      return SealedLayout.epoch(SealedBlobs.header(file, blob));
+    }
   }
 
   /** The blob in a file: its name without the key epoch that re-encryption adds. */

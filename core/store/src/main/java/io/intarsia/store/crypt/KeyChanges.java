@@ -141,6 +141,7 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
         throw new KeyException(
             "the key has already been rotated " + KeySet.MAX_EPOCHS + " times, which is the limit");
       }
+      LastRotation.begin(keys.blobs(raw), now);
       byte[] master = RandomKeys.bytes(Primitives.KEY_LENGTH);
       List<KeySlot> slots = new ArrayList<>();
       for (KeySlot slot : now.file().slots()) {
@@ -152,6 +153,11 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
       replace(replacement, now, slots, now.file().nextSlotId(), master, now.set().rotated());
       return keys.epoch();
     }
+  }
+
+  /** Whether a key may have been removed since the last rotation, or that rotation failed. */
+  public boolean needsRotation() throws IOException {
+    return !LastRotation.isSufficient(keys.blobs(raw), keys.reload());
   }
 
   /**

@@ -242,7 +242,7 @@ public final class KeyRing implements StoreKeys {
    * The epoch for a new file. Ensures that its key is durable, since the process that wrote the key
    * may have died before syncing it.
    */
-  int epochToWrite() throws IOException {
+  public int epochToWrite() throws IOException {
     Opened now = current();
     if (now.file().generation() > durableGeneration) {
       raw.sync("");

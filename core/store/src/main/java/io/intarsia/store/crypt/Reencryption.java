@@ -3,8 +3,6 @@ package io.intarsia.store.crypt;
 import io.intarsia.store.FileTrait;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreProgress;
-import io.intarsia.store.blob.Blob;
-import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
@@ -28,8 +26,6 @@ final class Reencryption {
   /** These need another lock than the commit lock, or are deleted instead. */
   private static final Set<StoreFile> BLOBS =
       Set.of(StoreFile.PACK, StoreFile.SEGMENT, StoreFile.SEARCH);
-
-  private static final int BUFFER_BYTES = 256 << 10;
 
   private final SealedBlobs blobs;
   private final int epoch;
@@ -137,28 +133,12 @@ final class Reencryption {
 
   private void reencrypt(String key) throws IOException {
     if (SealedFiles.isRenamedOnRewrite(key)) {
-      copy(key);
+      bytes += blobs.reencrypt(key);
       return;
     }
     Replacement replacement = Replacement.begin(blobs, key);
     byte[] value = Blobs.readAll(blobs, key, Integer.MAX_VALUE);
     replacement.with(value);
     bytes += value.length;
-  }
-
-  private void copy(String key) throws IOException {
-    byte[] buffer = new byte[BUFFER_BYTES];
-    try (Blob from = blobs.open(key);
-        BlobWriter to = blobs.reencrypt(key)) {
-      Blobs.willReadAll(from);
-      long size = from.size();
-      for (long at = 0; at < size; at += BUFFER_BYTES) {
-        int count = (int) Math.min(BUFFER_BYTES, size - at);
-        from.read(at, buffer, 0, count);
-        to.write(buffer, 0, count);
-      }
-      to.commit();
-      bytes += size;
-    }
   }
 }

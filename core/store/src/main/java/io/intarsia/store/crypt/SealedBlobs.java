@@ -1,5 +1,6 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
@@ -8,6 +9,7 @@ import io.intarsia.store.blob.MemoryBlobs;
 import io.intarsia.store.error.DamagedException;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * file throws {@link DamagedException}.
  */
 final class SealedBlobs implements BlobStore {
+  private static final int BUFFER_BYTES = 256 << 10;
+
   private final BlobStore raw;
   private final KeyRing keys;
   private final SealedFiles files;
@@ -32,7 +36,47 @@ final class SealedBlobs implements BlobStore {
 
   @Override
   public BlobWriter create(String key) throws IOException {
-    return writer(key, keys.epochToWrite(), raw);
+    int epoch = keys.epochToWrite();
+    BlobWriter writer = writer(key, epoch, raw);
+    return key.startsWith(StoreFile.PACK.folder()) ? new PackFile(key, epoch, writer) : writer;
+  }
+
+  /** A pack may take hours to fill, and so appear after a re-encryption has listed the others. */
+  private final class PackFile implements BlobWriter {
+    private final String key;
+    private final int epoch;
+    private final BlobWriter writer;
+
+    PackFile(String key, int epoch, BlobWriter writer) {
+      this.key = key;
+      this.epoch = epoch;
+      this.writer = writer;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      writer.write(bytes, offset, length);
+    }
+
+    @Override
+    public long length() {
+      return writer.length();
+    }
+
+    @Override
+    public void commit() throws IOException {
+      keys.epochNow(); // publishes nothing if this process has lost its key
+      writer.commit();
+      if (keys.epochNow() > epoch) {
+        reencrypt(key);
+        deleteOlder(key);
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      writer.close();
+    }
   }
 
   @Override
@@ -72,10 +116,24 @@ final class SealedBlobs implements BlobStore {
     return Blobs.readAll(sealed, key, Integer.MAX_VALUE);
   }
 
-  /** Starts re-encrypting a blob into a new file with the current key. */
-  BlobWriter reencrypt(String key) throws IOException {
+  /** Copies a blob into a new file with the current key, and returns the bytes copied. */
+  long reencrypt(String key) throws IOException {
     int epoch = keys.epochToWrite();
-    return writer(SealedFiles.file(key, epoch), epoch, raw);
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try (Blob from = open(key);
+        BlobWriter to = writer(SealedFiles.file(key, epoch), epoch, raw)) {
+      Blobs.willReadAll(from);
+      long size = from.size();
+      for (long at = 0; at < size; at += BUFFER_BYTES) {
+        int count = (int) Math.min(BUFFER_BYTES, size - at);
+        from.read(at, buffer, 0, count);
+        to.write(buffer, 0, count);
+      }
+      to.commit();
+      return size;
+    } catch (FileAlreadyExistsException e) {
+      return 0; // a pack's writer and a re-encryption have both set out to copy it
+    }
   }
 
   /** Deletes the files of a blob that are under older keys than its newest one. */
@@ -151,7 +209,7 @@ final class SealedBlobs implements BlobStore {
     }
   }
 
-  private static byte[] header(String key, Blob blob) throws IOException {
+  static byte[] header(String key, Blob blob) throws IOException {
     byte[] header = new byte[SealedLayout.HEADER_LENGTH];
     try {
       blob.read(0, header, 0, header.length);

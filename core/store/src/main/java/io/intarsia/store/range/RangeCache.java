@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -57,6 +58,19 @@ public final class RangeCache {
     this.maxBytes = maxBytes;
     this.space = new CacheSpace(directory, maxBytes);
     CacheTag.add(directory);
+  }
+
+  /** Empties the caches in and below a directory, even while processes use them. */
+  public static void clear(Path directory) throws IOException {
+    File[] entries = directory.toFile().listFiles();
+    boolean hasRanges = String.valueOf(directory.getFileName()).matches("[0-9a-f]{2}");
+    for (File entry : entries == null ? new File[0] : entries) {
+      if (Files.isDirectory(entry.toPath(), LinkOption.NOFOLLOW_LINKS)) {
+        clear(entry.toPath());
+      } else if (hasRanges && !entry.getName().startsWith(CacheSpace.UNFINISHED)) {
+        Files.deleteIfExists(entry.toPath());
+      }
+    }
   }
 
   /** For a {@link SpaceWatch}, which limits the cache to a share of what other files leave. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.ForwardingBlobs;
 import io.intarsia.store.blob.MemoryBlobs;
@@ -239,7 +240,7 @@ class KeyChangesTest {
     List<Long> progress = new ArrayList<>();
     ReencryptResult done =
         changes(keys).reencrypt((bytes, ofBytes) -> progress.addAll(List.of(bytes, ofBytes)));
-    assertThat(done.bytes()).isEqualTo(15);
+    assertThat(done.bytes()).isEqualTo(15 + keys.blobs(raw).size(LastRotation.KEY));
     assertThat(progress).containsExactly(3L, 3L);
     SealedBlobs blobs = new SealedBlobs(raw, keys);
     for (String name : new String[] {"records/1.rec", "packs/ab/1.pack", "index/1.idx"}) {
@@ -250,6 +251,38 @@ class KeyChangesTest {
     write(keys, "search/text-1/words", "six");
     assertThat(changes(keys).reencrypt((_, _) -> {}).bytes()).isZero();
     assertThat(read(keys, "search/text-1/words")).isEqualTo("six");
+  }
+
+  @Test
+  void aPackThatOutlastsAReencryptionGetsTheNewKey() throws IOException {
+    KeyRing writing = open(random(1));
+    KeyChanges other = changes(open(random(1)));
+    try (BlobWriter pack = writing.blobs(raw).create("packs/ab/1.pack")) {
+      other.rotate();
+      other.reencrypt((_, _) -> {});
+      pack.write(new byte[] {'x'}, 0, 1);
+      pack.commit();
+    }
+    assertThat(raw.list("packs/")).containsExactly("packs/ab/1.2.pack");
+    assertThat(EncryptedFiles.epoch(raw, "packs/ab/1.2.pack")).isEqualTo(2);
+    assertThat(read(writing, "packs/ab/1.pack")).isEqualTo("x");
+  }
+
+  @Test
+  void onlyARotationAfterTheLastRemovalIsSufficient() throws IOException {
+    KeyChanges keys = changes(open(random(1)));
+    for (int i = 2; i <= 3; i++) {
+      int slot = keys.add(random(i));
+      assertThat(keys.needsRotation()).isFalse();
+      keys.remove(slot);
+      assertThat(keys.needsRotation()).isTrue();
+      LastRotation.begin(keys.keys().blobs(raw), keys.keys().reload());
+      assertThat(keys.needsRotation()).as("after a rotation that made no key").isTrue();
+      keys.rotate();
+      assertThat(keys.needsRotation()).isFalse();
+    }
+    raw.delete(LastRotation.KEY);
+    assertThat(keys.needsRotation()).isTrue();
   }
 
   @Test

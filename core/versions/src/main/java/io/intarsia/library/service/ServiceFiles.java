@@ -9,6 +9,7 @@ import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Replacement;
+import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.inventory.ServiceText;
 import io.intarsia.store.session.Coordination;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,11 @@ public final class ServiceFiles {
    */
   public ServiceFiles(Workspaces workspaces) {
     this.workspaces = workspaces;
+  }
+
+  /** Follows the number of the store's data key without further requests; 1 if it has none. */
+  public IntSupplier dataKey() throws IOException {
+    return workspaces.call(Workspace::keys) instanceof KeyRing ring ? ring::epoch : () -> 1;
   }
 
   /** Computes a file's new text from its current one. */

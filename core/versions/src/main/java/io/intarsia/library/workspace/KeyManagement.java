@@ -46,6 +46,15 @@ public record KeyManagement(Workspace workspace) {
     return change(KeyChanges::rotate);
   }
 
+  /**
+   * Rotates unless the last rotation followed the last removal of a key.
+   *
+   * @return the number of the newest data key
+   */
+  public int resumeRotation() throws IOException {
+    return change(KeyChanges::needsRotation) ? rotate() : change(keys -> keys.keys().epoch());
+  }
+
   /** An operation on the store's keys. */
   @FunctionalInterface
   public interface KeyAction<T extends @Nullable Object> {

@@ -32,6 +32,7 @@ final class OpenedKeys {
   void check() throws IOException {
     if (keys instanceof KeyRing ring) {
       ring.epochNow();
+      OldCaches.drop(location, ring);
     }
   }
 }

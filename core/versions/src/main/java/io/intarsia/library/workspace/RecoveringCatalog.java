@@ -216,6 +216,7 @@ final class RecoveringCatalog {
             writable.getAsBoolean() ? Catalogs.Mode.READ_WRITE : Catalogs.Mode.READ_ONLY);
     try {
       rollBackIfRestored(opened);
+      OldCaches.drop(location, keys.get());
       return opened;
     } catch (IOException | RuntimeException e) {
       opened.close();

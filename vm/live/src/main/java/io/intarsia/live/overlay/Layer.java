@@ -1,17 +1,11 @@
 package io.intarsia.live.overlay;
 
-import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.SparseFile;
-import io.intarsia.store.frame.TwinCrc;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -25,12 +19,6 @@ final class Layer implements Closeable {
   static final int BLOCK = 4096;
   static final long MAX_DISK_BYTES = (long) BlockFiles.MAX_FILES << 40;
 
-  private static final byte[] MAGIC = "INTLAYR\n".getBytes(StandardCharsets.US_ASCII);
-  private static final int VERSION = 2;
-  private static final int SIZE = 16;
-  private static final int CHECKED_BYTES = 24;
-  private static final int AES_XTS_256 = 1;
-
   /** More dirty bitmap pages than this, at 4 KiB each, trigger a flush. */
   private static final int MAX_UNWRITTEN_PAGES = 1024;
 
@@ -39,7 +27,8 @@ final class Layer implements Closeable {
   private final BlockBitmap present;
   private final BlockFiles files;
   private final LoggedBlocks logged;
-  private final BlockBytes bytes;
+  private volatile LayerHeader header;
+  private volatile BlockBytes bytes;
 
   /**
    * The bounds of the requests that have failed since the log was cleared. They may have left data
@@ -54,96 +43,88 @@ final class Layer implements Closeable {
 
   private Layer(
       int number,
-      long size,
+      LayerHeader header,
       BlockBitmap present,
       BlockFiles files,
       LoggedBlocks logged,
-      BlockBytes bytes) {
+      byte[] key) {
     this.number = number;
-    this.size = size;
+    this.size = header.size();
+    this.header = header;
     this.present = present;
     this.files = files;
     this.logged = logged;
-    this.bytes = bytes;
+    this.bytes = encrypted(logged, key);
+  }
+
+  private static BlockBytes encrypted(LoggedBlocks logged, byte[] key) {
+    return key.length == 0 ? logged : new EncryptedBlocks(logged, new BlockCipher(key));
   }
 
   /** Writes and syncs the files of an empty layer, but does not sync the directory. */
-  static void create(Path directory, long size, byte[] key) throws IOException {
+  static void create(Path directory, LayerHeader header) throws IOException {
     LoggedBlocks.create(directory);
-    extend(directory, size, key);
+    extend(directory, header);
   }
 
-  /** Grows the files to fit a disk of this size. The header is written last. */
-  static void extend(Path directory, long size, byte[] key) throws IOException {
-    long count = Math.ceilDiv(size, BLOCK);
+  /** Grows the files to fit the header's disk size. The header is written last. */
+  static void extend(Path directory, LayerHeader header) throws IOException {
+    long count = Math.ceilDiv(header.size(), BLOCK);
     Path bitmap = bitmap(directory);
     BlockFiles.create(directory, count * BLOCK);
     SparseFile.create(bitmap, BlockBitmap.fileBytes(count));
     try (SparseFile file = SparseFile.open(bitmap)) {
-      file.write(0, header(size, key), 0, BLOCK);
+      file.write(0, header.encode(), 0, BLOCK);
       file.sync();
     }
   }
 
-  private static byte[] header(long size, byte[] key) {
-    byte[] header = Arrays.copyOf(MAGIC, BLOCK);
-    LittleEndian.put16(header, 8, VERSION);
-    LittleEndian.put16(header, 10, cipherOf(key));
-    LittleEndian.put64(header, SIZE, size);
-    LittleEndian.put64(header, CHECKED_BYTES, TwinCrc.of(header, 0, CHECKED_BYTES));
-    return header;
-  }
-
-  static Layer open(Path directory, int number, byte[] key) throws IOException {
+  static Layer open(Path directory, int number, LayerKeys keys) throws IOException {
     SparseFile bitmap = SparseFile.open(bitmap(directory));
     try {
-      byte[] header = readHeader(directory);
-      if (LittleEndian.u16(header, 10) != cipherOf(key)) {
+      LayerHeader header = LayerHeader.read(directory);
+      if (header.isEncrypted() == keys.areEmpty()) {
         throw new IOException(
             directory + " does not match the store: only one of the two is encrypted");
       }
-      long size = LittleEndian.i64(header, SIZE);
-      BlockFiles files = BlockFiles.open(directory, Math.ceilDiv(size, BLOCK) * BLOCK);
+      byte[] key = keys.of(header.epoch());
+      if (header.keyCheck() != keys.check(header.epoch())) {
+        throw new IOException(
+            directory + " is damaged, or encrypted with a data key that the store has lost");
+      }
+      BlockFiles files = BlockFiles.open(directory, Math.ceilDiv(header.size(), BLOCK) * BLOCK);
       BlockBitmap present = new BlockBitmap(bitmap);
       LoggedBlocks logged = LoggedBlocks.open(directory, files, present);
-      BlockBytes bytes =
-          key.length == 0 ? logged : new EncryptedBlocks(logged, new BlockCipher(key));
-      return new Layer(number, size, present, files, logged, bytes);
+      return new Layer(number, header, present, files, logged, key);
     } catch (IOException e) {
       bitmap.close();
       throw e;
     }
   }
 
-  private static int cipherOf(byte[] key) {
-    return key.length == 0 ? 0 : AES_XTS_256;
-  }
-
-  private static Path bitmap(Path directory) {
+  static Path bitmap(Path directory) {
     return directory.resolve("blocks");
   }
 
-  /** The size of the disk. Needs neither the key nor write permission. */
-  static long size(Path directory) throws IOException {
-    return LittleEndian.i64(readHeader(directory), SIZE);
+  /** The epoch of the data key behind this layer's key. */
+  int epoch() {
+    return header.epoch();
   }
 
-  private static byte[] readHeader(Path directory) throws IOException {
-    byte[] header;
-    try (InputStream file = Files.newInputStream(bitmap(directory))) {
-      header = file.readNBytes(CHECKED_BYTES + Long.BYTES);
-    }
-    boolean isValid =
-        header.length == CHECKED_BYTES + Long.BYTES
-            && Arrays.equals(header, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
-            && LittleEndian.i64(header, CHECKED_BYTES) == TwinCrc.of(header, 0, CHECKED_BYTES);
-    if (!isValid) {
-      throw new IOException(bitmap(directory) + " is damaged: invalid header");
-    }
-    if (LittleEndian.u16(header, 8) > VERSION) {
-      throw new IOException(directory + " was written by a newer Intarsia release");
-    }
-    return header;
+  /**
+   * Gives an empty layer another key. Call after a flush, with no concurrent writes.
+   *
+   * @throws java.io.SyncFailedException if it is unknown which key the layer has
+   */
+  void changeKey(LayerKeys keys, int epoch) throws IOException {
+    LayerHeader changed = LayerHeader.of(size, keys, epoch);
+    BlockBytes encrypted = encrypted(logged, keys.of(epoch));
+    clearLog();
+    logged.sync(); // or a recovery could add the block of a failed write, under the old key
+    present.writeHeader(changed.encode());
+    present.sync();
+    bytes = encrypted;
+    header = changed;
   }
 
   int number() {
@@ -254,8 +235,8 @@ final class Layer implements Closeable {
   }
 
   /** Recovers and syncs the unflushed writes of a dead process. Requires exclusive access. */
-  void recover(byte[] key) throws IOException {
-    present.writeHeader(header(size, key)); // older releases would ignore the log
+  void recover() throws IOException {
+    present.writeHeader(header.encode()); // older releases would ignore the log
     long blocks = Math.ceilDiv(size, BLOCK);
     logged.recover(blocks);
     syncAll(); // the dead process may have written bits, too

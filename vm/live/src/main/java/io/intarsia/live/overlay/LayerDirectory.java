@@ -20,24 +20,24 @@ final class LayerDirectory {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
   private final Path path;
-  private final byte[] key;
+  private final LayerKeys keys;
 
-  /** The key is empty if blocks are not encrypted. */
-  LayerDirectory(Path path, byte[] key) {
-    if (key.length != 0 && key.length != BlockCipher.KEY_BYTES) {
-      throw new IllegalArgumentException("a key must be 64 bytes long or empty");
-    }
+  LayerDirectory(Path path, LayerKeys keys) {
     this.path = path;
-    this.key = key.clone();
+    this.keys = keys;
+  }
+
+  LayerKeys keys() {
+    return keys;
   }
 
   /** Durably creates an empty layer. */
-  void create(int number, long size) throws IOException {
+  void create(int number, long size, int epoch) throws IOException {
     Path unfinished = path.resolve(number + UNFINISHED);
     FileTrees.delete(unfinished);
     try {
       Files.createDirectory(unfinished);
-      Layer.create(unfinished, size, key);
+      Layer.create(unfinished, LayerHeader.of(size, keys, epoch));
       DirectoryOwner.give(unfinished);
       DirectoryBlobs.syncDirectory(unfinished);
       Files.move(unfinished, path(number), StandardCopyOption.ATOMIC_MOVE);
@@ -58,7 +58,7 @@ final class LayerDirectory {
                   ? "; if the store has lost the commit that replaced it, run 'intarsia repair' on this host"
                   : ""));
     }
-    return Layer.open(path(number), number, key);
+    return Layer.open(path(number), number, keys);
   }
 
   /** Opens and recovers the layers from {@code first} on, oldest first, and deletes leftovers. */
@@ -73,7 +73,7 @@ final class LayerDirectory {
         }
       }
       for (Layer layer : layers) {
-        layer.recover(key);
+        layer.recover();
       }
       return layers;
     } catch (IOException e) {
@@ -128,7 +128,7 @@ final class LayerDirectory {
 
   /** Grows the only layer to a larger disk size. */
   void extend(int number, long size) throws IOException {
-    Layer.extend(path(number), size, key);
+    Layer.extend(path(number), LayerHeader.read(path(number)).withSize(size));
   }
 
   /** Bytes that the blocks of all layers take on the host. */

@@ -102,7 +102,7 @@ public final class LayeredDisk implements WritableDisk {
       throw new IOException(
           "invalid disk size of " + size + " bytes: the size must be 1 byte to 64 TiB");
     }
-    new LayerDirectory(directory, key).create(firstLayer, size);
+    new LayerDirectory(directory, LayerKeys.fixed(key)).create(firstLayer, size, 1);
   }
 
   /**
@@ -111,20 +111,20 @@ public final class LayeredDisk implements WritableDisk {
    */
   public static LayeredDisk open(Path directory, int firstLayer, ByteSource base, byte[] key)
       throws IOException {
-    return open(directory, firstLayer, base, key, false);
+    return open(directory, firstLayer, base, LayerKeys.fixed(key), false);
   }
 
   /** Opens an overlay, and optionally keeps the layers before {@code firstLayer}. */
   public static LayeredDisk open(
-      Path directory, int firstLayer, ByteSource base, byte[] key, boolean keepsCommitted)
+      Path directory, int firstLayer, ByteSource base, LayerKeys keys, boolean keepsCommitted)
       throws IOException {
     try {
-      LayerDirectory files = new LayerDirectory(directory, key);
+      LayerDirectory files = new LayerDirectory(directory, keys);
       List<Layer> layers = files.openFrom(firstLayer, keepsCommitted);
       int nextLayer = firstLayer + layers.size();
       long size = layers.getFirst().size();
       LayerStack stack = new LayerStack(nextLayer, size, layers, base, false);
-      return new LayeredDisk(files, stack, key.length != 0);
+      return new LayeredDisk(files, stack, !keys.areEmpty());
     } catch (IOException | RuntimeException e) {
       base.close();
       throw e;
@@ -133,9 +133,9 @@ public final class LayeredDisk implements WritableDisk {
 
   /** Opens the result of {@link #seal}, even in another process. Takes ownership of the base. */
   public static LayerStack openSealed(
-      Path directory, int firstLayer, int nextLayer, ByteSource base, byte[] key)
+      Path directory, int firstLayer, int nextLayer, ByteSource base, LayerKeys keys)
       throws IOException {
-    LayerDirectory files = new LayerDirectory(directory, key);
+    LayerDirectory files = new LayerDirectory(directory, keys);
     try (Layer above = files.open(nextLayer)) {
       return new LayerStack(nextLayer, above.size(), files.open(firstLayer, nextLayer), base, true);
     } catch (IOException | RuntimeException e) {
@@ -145,9 +145,8 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /** Grows a closed disk; returns false if an interrupted commit left several layers. */
-  public static boolean extend(Path directory, int firstLayer, long size, byte[] key)
-      throws IOException {
-    LayerDirectory files = new LayerDirectory(directory, key);
+  public static boolean extend(Path directory, int firstLayer, long size) throws IOException {
+    LayerDirectory files = new LayerDirectory(directory, LayerKeys.fixed(new byte[0]));
     if (size > Layer.MAX_DISK_BYTES) {
       throw new IOException("invalid disk size of " + size + " bytes: the maximum is 64 TiB");
     }
@@ -160,7 +159,7 @@ public final class LayeredDisk implements WritableDisk {
 
   /** Size of the disk, also while another process has it open. */
   public static long size(Path directory, int firstLayer) throws IOException {
-    return Layer.size(directory.resolve(Integer.toString(firstLayer)));
+    return LayerHeader.read(directory.resolve(Integer.toString(firstLayer))).size();
   }
 
   /** Bytes that the blocks of all layers take on the host. */
@@ -450,16 +449,14 @@ public final class LayeredDisk implements WritableDisk {
   private void prepareLayer(Map<LayeredDisk, Layer> prepared) throws IOException {
     if (!prepared.containsKey(this) && !stack.top().isEmpty()) {
       int number = stack.nextLayer();
-      directory.create(number, size);
+      directory.create(number, size, epoch());
       prepared.put(this, directory.open(number));
     }
   }
 
   private static void pushLayers(List<LayeredDisk> disks, Map<LayeredDisk, Layer> prepared)
       throws IOException {
-    if (!Waits.untilInterrupted(() -> lockBetweenWrites(disks))) {
-      disks.forEach(LayeredDisk::lockExclusively);
-    }
+    pauseWrites(disks);
     try {
       for (LayeredDisk disk : disks) {
         disk.flush();
@@ -468,6 +465,63 @@ public final class LayeredDisk implements WritableDisk {
       prepared.forEach((disk, layer) -> disk.stack = disk.stack.with(layer));
     } finally {
       unlockAll(disks);
+    }
+  }
+
+  private static void pauseWrites(List<LayeredDisk> disks) {
+    if (!Waits.untilInterrupted(() -> lockBetweenWrites(disks))) {
+      disks.forEach(LayeredDisk::lockExclusively);
+    }
+  }
+
+  /** The epoch of the data key that protects new writes; 1 without encryption. */
+  public int epoch() {
+    return stack.top().epoch();
+  }
+
+  /**
+   * Puts new writes under the store's newest data key, in a new layer unless the top one is empty.
+   * Writes pause meanwhile, so none uses an older key once {@link OverlayEpochs} shows this one.
+   */
+  public synchronized void followRotation() throws IOException {
+    int epoch = directory.keys().newestEpoch();
+    if (epoch <= epoch()) {
+      return;
+    }
+    makeDurable();
+    flush();
+    pauseWrites(List.of(this));
+    try {
+      flush();
+      if (stack.top().isEmpty()) {
+        changeTopKey(epoch);
+      } else {
+        addLayer(epoch);
+      }
+    } finally {
+      changes.writeLock().unlock();
+    }
+  }
+
+  private void changeTopKey(int epoch) throws IOException {
+    synchronized (flushing) {
+      try {
+        stack.top().changeKey(directory.keys(), epoch);
+      } catch (SyncFailedException e) {
+        syncFailure = e;
+        throw e;
+      }
+    }
+  }
+
+  private void addLayer(int epoch) throws IOException {
+    int number = stack.nextLayer();
+    try {
+      directory.create(number, size, epoch);
+      stack = stack.with(directory.open(number));
+    } catch (IOException e) {
+      directory.delete(number);
+      throw e;
     }
   }
 

@@ -143,7 +143,7 @@ final class DiskModel {
     Arrays.fill(bytes, 0, written, (byte) 0);
     int next = sealed.nextLayer();
     try (LayerStack reopened =
-        LayeredDisk.openSealed(directory, firstLayer, next, newBase(), key)) {
+        LayeredDisk.openSealed(directory, firstLayer, next, newBase(), LayerKeys.fixed(key))) {
       for (LayerStack each : List.of(sealed, reopened)) {
         compare(each, snapshot, 0, snapshot.length);
         compareRanges(each, snapshot);

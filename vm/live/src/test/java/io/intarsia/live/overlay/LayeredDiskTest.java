@@ -90,7 +90,8 @@ class LayeredDiskTest {
         };
     assertThatIOException().isThrownBy(() -> LayeredDisk.open(directory, 0, base, new byte[0]));
     assertThatIOException()
-        .isThrownBy(() -> LayeredDisk.openSealed(directory, 0, 1, base, new byte[0]));
+        .isThrownBy(
+            () -> LayeredDisk.openSealed(directory, 0, 1, base, LayerKeys.fixed(new byte[0])));
     assertThat(closings).hasValue(2);
   }
 

@@ -244,6 +244,23 @@ class EncryptionTest {
     }
   }
 
+  @Test
+  void resumeRotatesAfterARemovalAndNamesMirrorsUntilTheyAreUpdated() throws IOException {
+    init();
+    runSuccessfully("checkin", image.toString(), "disk");
+    String mirror = home.resolve("offsite").toString();
+    runSuccessfully("mirror", mirror);
+    runSuccessfully("key", "remove", "2");
+    String[] resume = {"--key-file", key.toString(), "key", "rotate", "--reencrypt", "--resume"};
+    for (int i = 0; i < 2; i++) {
+      JsonNode done = Run.json(home, resume);
+      assertThat(done.get("dataKey").asInt()).isEqualTo(2);
+      assertThat(done.get("outdatedMirrors").toString()).contains(mirror);
+    }
+    runSuccessfully("mirror", mirror);
+    assertThat(Run.json(home, resume).get("outdatedMirrors")).isEmpty();
+  }
+
   /** Simulates a crash between writing the two key files, and then corruption of each. */
   @Test
   void updatesAStaleKeysCopyAndRepairsEachFileFromTheOther() throws IOException {

@@ -107,7 +107,7 @@ class StoreFilesTest {
         .isEqualTo(
             isEncrypted
                 ? Set.of(StoreFile.LIVE_DIRECTORY)
-                : Set.of(StoreFile.KEYS, StoreFile.NOTIFY_SETTINGS));
+                : Set.of(StoreFile.KEYS, StoreFile.LAST_ROTATION, StoreFile.NOTIFY_SETTINGS));
   }
 
   @ParameterizedTest
