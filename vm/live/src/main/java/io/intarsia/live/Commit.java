@@ -52,7 +52,8 @@ final class Commit {
       throws IOException {
     LiveRecord.Base base = live.base();
     // Read after sealing: whoever else has written to these layers has deleted the mark before.
-    VersionTrust trust = new LiveDirectory(library.directory()).editMark(live).read();
+    VersionTrust trust =
+        new LiveDirectory(library.directory()).editMark(live).read(LiveSeal.of(library));
     String image = commit.image();
     CheckInRequest request =
         CheckInRequest.builder(image == null ? defaultImage(library, live) : image)

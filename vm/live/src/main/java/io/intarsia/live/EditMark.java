@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
  * Changing it requires the live image's lock.
  */
 record EditMark(Path overlay) {
+  private static final String NAME = "edited";
+
   private Path file() {
-    return overlay.resolve("edited");
+    return overlay.resolve(NAME);
   }
 
   /** Null if a guest may have written. */
-  @Nullable VersionTrust read() throws IOException {
+  @Nullable VersionTrust read(LiveSeal seal) throws IOException {
     try {
-      String[] lines = Files.readString(file()).split("\n", -1);
+      String text = seal.open(NAME, Files.readString(file()));
+      String[] lines = text == null ? new String[0] : text.split("\n", -1);
       return lines.length == 3
           ? new VersionTrust(VersionTrust.Source.valueOf(lines[0]), lines[1])
           : null;
@@ -36,8 +39,8 @@ record EditMark(Path overlay) {
   }
 
   /** Not synced, because its loss only lowers the trust. */
-  void write(VersionTrust trust) throws IOException {
-    AtomicFile.write(file(), trust.source() + "\n" + trust.user() + "\n", false);
+  void write(VersionTrust trust, LiveSeal seal) throws IOException {
+    AtomicFile.write(file(), seal.seal(NAME, trust.source() + "\n" + trust.user() + "\n"), false);
   }
 
   void delete() throws IOException {

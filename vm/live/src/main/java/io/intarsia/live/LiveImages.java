@@ -250,7 +250,7 @@ public final class LiveImages implements LiveService {
     edited.add(live.id());
     try (SharedDisk disk = (SharedDisk) open(name)) {
       EditMark mark = directory.editMark(live);
-      VersionTrust trust = mark.read();
+      VersionTrust trust = mark.read(LiveSeal.of(library));
       if (trust == null) {
         VersionDetails base = disk.disk().hasWrites() ? null : exactBase(records().find(name));
         if (base == null) {
@@ -261,7 +261,7 @@ public final class LiveImages implements LiveService {
       for (ImageReference version : merged) {
         trust = trust.and(library.show(version).knownTrust());
       }
-      mark.write(trust);
+      mark.write(trust, LiveSeal.of(library));
     }
   }
 
@@ -275,7 +275,7 @@ public final class LiveImages implements LiveService {
   /** Why the caller does not trust the content of a live image, as a clause; null if they do. */
   public @Nullable String distrust(String name) throws IOException {
     LiveRecord live = records().find(name);
-    VersionTrust marked = directory.editMark(live).read();
+    VersionTrust marked = directory.editMark(live).read(LiveSeal.of(library));
     boolean isWrittenByOthers = marked == null && LiveDirectory.hasWrites(directory.of(live));
     VersionDetails base = isWrittenByOthers ? null : exactBase(live);
     if (base == null) {

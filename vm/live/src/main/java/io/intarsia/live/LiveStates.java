@@ -138,7 +138,7 @@ public final class LiveStates {
         home == null ? null : home.host(),
         home != null && home.state() == LiveRecord.State.GONE,
         running,
-        LiveVm.of(directory.of(live), running),
+        LiveVm.of(directory.of(live), running, LiveSeal.of(library)),
         writes,
         base == null || base.changes() == null ? null : base.changes().time(),
         others.stream().map(LiveRecord::name).toList());

@@ -17,10 +17,10 @@ public record LiveVm(String state, long memoryBytes, List<String> ports, List<St
   public static final String STOPPED = "stopped";
 
   /** Returns null if no VM runs on the live image and it has no saved options. */
-  static @Nullable LiveVm of(Path live, boolean running) {
+  static @Nullable LiveVm of(Path live, boolean running, LiveSeal seal) {
     String state = running ? VmMarker.state(live).text() : STOPPED;
     try {
-      VmOptionsFile saved = VmOptionsFile.read(live);
+      VmOptionsFile saved = VmOptionsFile.read(live, seal);
       if (saved != null) {
         return new LiveVm(
             state, Long.parseLong(saved.value("memory")), saved.all("port"), saved.all("mount"));

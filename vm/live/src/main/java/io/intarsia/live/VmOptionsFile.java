@@ -29,15 +29,15 @@ public record VmOptionsFile(List<String> options) {
   private static final int MAX_BYTES = 4 << 20;
 
   /** Returns null if the directory has no such file. */
-  public static @Nullable VmOptionsFile read(Path directory) throws IOException {
+  public static @Nullable VmOptionsFile read(Path directory, LiveSeal seal) throws IOException {
     Path file = directory.resolve(NAME);
     String text;
     try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
-      text = new String(in.readNBytes(MAX_BYTES), UTF_8);
+      text = seal.open(NAME, new String(in.readNBytes(MAX_BYTES), UTF_8));
     } catch (NoSuchFileException e) {
       return null;
     }
-    if (!text.startsWith(HEADER) || !text.endsWith("\n" + TRAILER)) {
+    if (text == null || !text.startsWith(HEADER) || !text.endsWith("\n" + TRAILER)) {
       throw new LibraryException(file + " is damaged, or from a later release");
     }
     return new VmOptionsFile(
@@ -48,12 +48,12 @@ public record VmOptionsFile(List<String> options) {
   }
 
   /** Replaces the directory's file, atomically and durably. */
-  public void write(Path directory) throws IOException {
+  public void write(Path directory, LiveSeal seal) throws IOException {
     String text =
         options.stream()
             .map(each -> each.replace("%", "%25").replace("\n", "%0A").replace("\r", "%0D") + "\n")
             .collect(Collectors.joining("", HEADER, TRAILER));
-    AtomicFile.write(directory.resolve(NAME), text, true);
+    AtomicFile.write(directory.resolve(NAME), seal.seal(NAME, text), true);
     DirectoryBlobs.syncDirectory(directory);
   }
 

@@ -62,7 +62,8 @@ final class BootRecords implements Closeable {
           "this boot and the next 'intarsia start %s' do not use these options of the last boot: %s"
               .formatted(name, String.join(" ", dropped)));
     }
-    isSaved = options.equals(last);
+    // The file may be in plain text, or under an old data key.
+    isSaved = options.equals(last) && !files.seal().keys().isEncrypted();
   }
 
   /** Saves the proposed options for {@code start}. */
@@ -74,7 +75,7 @@ final class BootRecords implements Closeable {
     }
     try {
       if (hasDirectory) {
-        options.file().write(files.directory());
+        options.file().write(files.directory(), files.seal());
       }
     } catch (IOException e) {
       DebugLog.ignored("cannot save a copy of the VM's options", e);
@@ -84,7 +85,7 @@ final class BootRecords implements Closeable {
 
   private void replace(SavedOptions options) {
     try {
-      options.file().write(files.live());
+      options.file().write(files.live(), files.seal());
     } catch (IOException e) {
       notes.accept("cannot save the options for 'intarsia start': " + e.getMessage());
     }

@@ -64,7 +64,7 @@ public record SavedOptions(VmOptionsFile file) {
 
   /** Returns null if the live image has none. */
   public static @Nullable SavedOptions read(UserFiles files) throws IOException {
-    VmOptionsFile file = VmOptionsFile.read(files.live());
+    VmOptionsFile file = VmOptionsFile.read(files.live(), files.seal());
     if (file == null) {
       return null;
     } else if (!file.options().stream().allMatch(OPTION.asMatchPredicate())
@@ -145,7 +145,7 @@ public record SavedOptions(VmOptionsFile file) {
     Path saved = files.live().resolve(VmOptionsFile.NAME);
     return (user.equals(Files.getAttribute(library.directory(), "unix:uid"))
             && user.equals(Files.getAttribute(saved, "unix:uid", NOFOLLOW_LINKS)))
-        || file.equals(VmOptionsFile.read(files.directory()));
+        || file.equals(VmOptionsFile.read(files.directory(), files.seal()));
   }
 
   /** A guest with a writable share could have replaced a directory in it by a symbolic link. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.live.LiveSeal;
 import io.intarsia.live.VmMarker;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -17,8 +18,9 @@ import java.util.UUID;
  * that user can write to it.
  *
  * @param live the live image's directory in the store
+ * @param seal for the files in {@code live}
  */
-public record UserFiles(Path directory, Path live) {
+public record UserFiles(Path directory, Path live, LiveSeal seal) {
   private static final String LINK = "live-image";
 
   /** {@code root} has the directories of all of the user's VMs. */
@@ -27,7 +29,8 @@ public record UserFiles(Path directory, Path live) {
     String id = UUID.nameUUIDFromBytes(store.toString().getBytes(UTF_8)).toString();
     return new UserFiles(
         root.resolve(name + "-" + id.substring(0, 8)),
-        VmMarker.directory(library, name).toAbsolutePath());
+        VmMarker.directory(library, name).toAbsolutePath(),
+        LiveSeal.of(library));
   }
 
   /** Creates the directory if necessary, and deletes those of discarded live images. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveSeal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,9 +34,10 @@ class SavedOptionsTest {
             true,
             RunRequest.DEFAULT_TIMEOUT,
             true);
-    SavedOptions.of(request, true, "instance").file().write(live);
+    SavedOptions.of(request, true, "instance").file().write(live, LiveSeal.NONE);
 
-    SavedOptions saved = Objects.requireNonNull(SavedOptions.read(new UserFiles(live, live)));
+    SavedOptions saved =
+        Objects.requireNonNull(SavedOptions.read(new UserFiles(live, live, LiveSeal.NONE)));
 
     assertThat(saved.asArguments())
         .containsExactly("--allow-address localhost:5432", "--allow-address '[::1]:80'");

@@ -3,6 +3,7 @@ package io.intarsia.boot.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.live.LiveSeal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ class SshConfigTest {
   @TempDir Path directory;
 
   private List<String> options(String before, String host) throws IOException {
-    UserFiles files = new UserFiles(directory, directory);
+    UserFiles files = new UserFiles(directory, directory, LiveSeal.NONE);
     SshConfig.write(new Ssh(directory, 2222, Duration.ofSeconds(50)), files);
     Path config = directory.resolve("config");
     Files.writeString(config, before + String.join("\n", SshConfig.entry("dev", files)) + "\n");

@@ -84,8 +84,8 @@ public record ClientFile(Path file, Peer peer, String diskId, long expiresMillis
     return diskId.equals(liveId(origin)) && !peer.hasEnded();
   }
 
-  /** The content of the file. */
+  /** The content of the file. It omits the server, since a socket may be named after a VM. */
   public String text() {
-    return peer.lines() + diskId + "\n" + expiresMillis + "\n";
+    return new Peer("", peer.host(), peer.process()).lines() + diskId + "\n" + expiresMillis + "\n";
   }
 }

@@ -56,7 +56,7 @@ public record Peer(String server, String host, String process) {
     }
   }
 
-  /** The first three lines of its records. */
+  /** What identifies its records. */
   public String lines() {
     return server + "\n" + host + "\n" + process + "\n";
   }
