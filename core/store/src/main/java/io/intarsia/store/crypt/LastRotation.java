@@ -35,9 +35,11 @@ public final class LastRotation {
       return bytes.length == LENGTH
           && LittleEndian.i32(bytes, 0) <= keys.set().epoch()
           && LittleEndian.i32(bytes, Integer.BYTES) == removals(keys.file());
-    } catch (NoSuchFileException | DamagedException | EOFException e) {
-      DebugLog.ignored("the last key rotation is unknown", e);
+    } catch (NoSuchFileException e) {
       return removals(keys.file()) == 0;
+    } catch (DamagedException | EOFException e) {
+      DebugLog.ignored("the record of the last key rotation is damaged", e);
+      return false; // the next rotation replaces it
     }
   }
 

@@ -271,6 +271,9 @@ class KeyChangesTest {
   @Test
   void onlyARotationAfterTheLastRemovalIsSufficient() throws IOException {
     KeyChanges keys = changes(open(random(1)));
+    Blobs.write(raw, LastRotation.KEY, new byte[3]);
+    assertThat(keys.needsRotation()).as("with a damaged file").isTrue();
+    keys.rotate();
     for (int i = 2; i <= 3; i++) {
       int slot = keys.add(random(i));
       assertThat(keys.needsRotation()).isFalse();
