@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.command.vmbackup.RestoreCommandTest;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
@@ -426,5 +427,6 @@ class JsonDocumentsTest {
     Files.write(largest, bytes);
     Files.deleteIfExists(
         Path.of(largest.toString().replace("/packs/", "/heal/").replace(".pack", ".heal")));
+    FileTrees.delete(home.resolve(".intarsia/read-cache")); // repair would restore the data from it
   }
 }
