@@ -3,6 +3,7 @@ package io.intarsia.library.history;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
@@ -62,32 +63,46 @@ public record RemovedVersions(Workspace workspace) {
     return days == 0 ? List.of() : removals(catalog, workspace.now().minus(Duration.ofDays(days)));
   }
 
-  /** The versions that were removed after an instant and have not been purged since. */
+  /** The versions that may have been removed after an instant, and have not been purged since. */
   public List<Version> removedAfter(Catalog catalog, Instant since) throws IOException {
     return removals(catalog, since).stream().map(Removal::version).toList();
   }
 
   private List<Removal> removals(Catalog catalog, Instant since) throws IOException {
     Map<VersionId, Version> recent = new HashMap<>();
+    Map<VersionId, Version> older = new HashMap<>();
+    List<Version> all = new ArrayList<>();
     for (Image image : catalog.images()) {
       for (Version version : catalog.versions(image.id(), true)) {
+        all.add(version);
         Instant removed = version.removedAt();
-        if (removed != null
-            && removed.isAfter(since)
-            && !ImagePermissions.isServiceImage(image.name())) {
-          recent.put(version.id(), version);
+        if (removed != null && !ImagePermissions.isServiceImage(image.name())) {
+          (removed.isAfter(since) ? recent : older).put(version.id(), version);
         }
       }
     }
     List<Removal> retained = new ArrayList<>();
-    for (long number = catalog.lastRecord(); number > 0 && !recent.isEmpty(); number--) {
+    RecordDates dates = new RecordDates(all, workspace.now());
+    for (long number = catalog.lastRecord();
+        number > 0 && !(recent.isEmpty() && older.isEmpty());
+        number--) {
       VersionRecord entry = record(catalog, number);
+      RecordAuthor author = entry.author();
+      boolean isBackdated = author != null && dates.isBackdated(number, author.at());
+      if (!isBackdated && (author == null || !author.at().isAfter(since))) {
+        older.clear(); // all earlier records are at least as old, whatever their dates
+      }
       purged(entry).forEach(recent::remove);
-      if (entry.change() instanceof CatalogChange.VersionRemoved removed
-          && recent.containsKey(removed.id())) {
+      purged(entry).forEach(older::remove);
+      if (entry.change() instanceof CatalogChange.VersionRemoved removed) {
+        Version datedEarlier = older.remove(removed.id());
+        Version version =
+            isBackdated && datedEarlier != null ? datedEarlier : recent.remove(removed.id());
         boolean isByRetention =
             entry.notes().contains(EXPIRED) || entry.notes().contains(GracePeriod.NOTE);
-        retained.add(new Removal(recent.remove(removed.id()), isByRetention));
+        if (version != null) {
+          retained.add(new Removal(version, isByRetention));
+        }
       }
     }
     return retained;

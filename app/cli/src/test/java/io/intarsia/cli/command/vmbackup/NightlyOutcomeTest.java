@@ -108,6 +108,26 @@ class NightlyOutcomeTest {
   }
 
   @Test
+  void aRemovalWhileTheClockIsBehindCanBeUndoneForAWeek() throws IOException {
+    for (byte night = 1; night <= 3; night++) {
+      host.guests.put(WEB, new Guest(new byte[] {night}, true));
+      runJob("");
+    }
+    stores.start(now.minus(Duration.ofDays(30)), Long.MAX_VALUE);
+    assertThat(run("remove", "web@1")).isZero();
+    assertThat(run("remove", "web@2")).isZero();
+    for (int night = 1; night <= 9; night++) {
+      runJob("");
+      assertThat(run("gc")).isZero();
+      if (night == 7) {
+        assertThat(run("undelete", "web@1")).as("%s", printed).isZero();
+      }
+    }
+    assertThat(run("undelete", "web@2")).isOne();
+    assertThat(printed).anyMatch(line -> line.contains("freed by gc"));
+  }
+
+  @Test
   void backupsReportsARunThatDidNotReachTheStore() throws IOException {
     now = Instant.now().minus(Duration.ofDays(2)); // the failed run is dated by the host's clock
     runJob("");
