@@ -107,6 +107,21 @@ class PatchCommandTest {
   }
 
   @Test
+  void aDistributionWithoutAFeedIsReleasedWithAWarning() {
+    mirror.publish("app", "1");
+    mirror.publish("app", "2");
+    String mint = "printf 'ID=linuxmint\\nNAME=Mint\\nVERSION_ID=22\\n' >etc/os-release";
+    cli.good("checkin", mirror.disk("mint", mint, "app_1"), "mint");
+    String words =
+        "patch mint --no-boot --reject-findings unknown --advisories %s --allow-address %s"
+            .formatted(advisories, mirror.address());
+    Cli.Outcome outcome = cli.run((Object[]) words.split(" ", -1));
+    assertThat(outcome.status()).as(outcome.err()).isZero();
+    assertThat(outcome.err()).contains("no feed exists");
+    assertThat(AptMirror.installed(cli, "mint")).containsExactly("app 2");
+  }
+
+  @Test
   void releasesNothingThatDoesNotBootOrWasWithdrawn() {
     mirror.publish("app", "1");
     mirror.publish("app", "2");

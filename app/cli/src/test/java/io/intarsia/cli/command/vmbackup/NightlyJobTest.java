@@ -396,9 +396,7 @@ class NightlyJobTest {
     assertThat(Run.at(home, "backups", "--run", "latest").text()).contains("time limit is 1s");
   }
 
-  @Test
-  void notificationsNeedNoStore() throws IOException {
-    List<String> requests = new CopyOnWriteArrayList<>();
+  private static HttpServer recording(List<String> requests) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -411,6 +409,37 @@ class NightlyJobTest {
           exchange.close();
         });
     server.start();
+    return server;
+  }
+
+  @Test
+  void aRefusedLuksVmRaisesAnAlertAndTheOthersAreBackedUp() throws IOException {
+    host.encrypted.add(DB);
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer server = recording(requests);
+    try {
+      String toml = "webhook = 'http://127.0.0.1:%d/'".formatted(server.getAddress().getPort());
+      Result result = runJob(toml);
+      assertThat(result.status()).isOne();
+      assertThat(failures(result)).containsExactly("backup db");
+      assertThat(versions("web")).containsExactly(1);
+      assertThat(requests)
+          .singleElement()
+          .asString()
+          .contains("backup db", "accept.decrypted on", "Plain copies of encrypted data");
+
+      Run.good(home, "config", "accept.decrypted", "on");
+      assertThat(runJob(toml).status()).isZero();
+      assertThat(versions("db")).containsExactly(1);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void notificationsNeedNoStore() throws IOException {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer server = recording(requests);
     try {
       String url = "http://127.0.0.1:" + server.getAddress().getPort();
       String toml = "webhook = '%s/sesame'\nping = '%1$s/ping?sesame'\n".formatted(url);

@@ -24,6 +24,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupDescription;
+import io.intarsia.library.backup.DecryptedCopies;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
@@ -79,6 +80,9 @@ public final class SimulatedHost implements VmHost {
 
   /** The UUIDs of the guests that libvirt forgets when they stop. */
   public final List<String> transients = new CopyOnWriteArrayList<>();
+
+  /** The UUIDs of the guests whose disk QEMU decrypts. */
+  public final List<String> encrypted = new CopyOnWriteArrayList<>();
 
   /** The output of the latest job. */
   public final List<String> log = new CopyOnWriteArrayList<>();
@@ -325,6 +329,9 @@ public final class SimulatedHost implements VmHost {
     if (warning != null) {
       progress.note(warning);
       return null;
+    }
+    if (encrypted.contains(vm.uuid())) {
+      DecryptedCopies.requireAccepted("the disk vda", library.backups());
     }
     var consistency =
         guest.isRunning() ? BackupDescription.Consistency.CRASH : BackupDescription.Consistency.OFF;
