@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -198,6 +199,73 @@ class FreeBlocksTest {
     cloud.library.checkIn(request("unclean.raw", "web"), Progress.none());
     cloud.library.setDefault("web", 4);
     assertThat(directory.resolve("unclean.raw")).hasBinaryContent(anonymous(raw("web", 4)));
+  }
+
+  @Test
+  void publishNamesWhatIsServedAsItIs() throws Exception {
+    shell(
+        """
+        cp exact.raw unclean.raw; debugfs -w -R 'ssv state 0' unclean.raw
+        truncate -s 1M unused.raw; mkswap unused.raw
+        cp unused.raw swap.raw; echo secret | dd of=swap.raw bs=4k seek=100 conv=notrunc
+        mkdir tree; cp swap.raw tree/swapfile; mke2fs -t ext4 -d tree file.raw 4M
+        printf 'LUKS\\272\\276\\0\\1' >luks.raw; truncate -s 1M luks.raw
+        """);
+    for (String name : List.of("exact", "unclean", "unused", "swap", "file", "luks")) {
+      cloud.library.checkIn(request(name + ".raw", name), Progress.none());
+    }
+    assertThat(warnings("exact")).isEmpty();
+    assertThat(warnings("unused")).isEmpty();
+    assertThat(warnings("unclean")).contains("unclean@1", "p0", "free space kept");
+    assertThat(warnings("swap")).contains("p0", "--drop swap");
+    assertThat(warnings("file")).contains("p0:/swapfile", "--drop swap");
+    assertThat(warnings("luks")).contains("crypto_LUKS");
+    assertThat(warnings("web@1")).contains("earlier release", "deleted data");
+  }
+
+  private String warnings(String image) throws IOException {
+    StringBuilder notes = new StringBuilder();
+    var request = new PublishService.Request(ImageReference.parse(image), false, 0, false);
+    cloud
+        .library
+        .publishing()
+        .publish(
+            request,
+            new Progress() {
+              @Override
+              public void begin(String task, long totalBytes) {}
+
+              @Override
+              public void advance(long bytes) {}
+
+              @Override
+              public void end() {}
+
+              @Override
+              public void note(String text) {
+                notes.append(text);
+              }
+            });
+    return notes.toString();
+  }
+
+  /** Release 0.6.0 served the same IDs as 0.8.0, but left no trace of that in the store. */
+  @Test
+  void idsThatWereNeverRecordedKeepTheirBytes() throws Exception {
+    List<String> ids = List.of(cloudId("web", 1), cloudId("web", 2));
+    for (String file : cloud.library.serviceFiles().list("")) {
+      if (file.startsWith("glance")) {
+        cloud.library.serviceFiles().change(file, _ -> null);
+      }
+    }
+    cloud.library.setDefault("web", 3);
+    cloud.library.checkIn(request("exact.raw", "new"), Progress.none());
+    assertThat(cloud.library.serviceFiles().list("glance/")).isEmpty();
+    for (String id : ids) {
+      assertThat(loggedIn("/image/v2/images/" + id + "/file")).isEqualTo(exact);
+    }
+    assertThat(inCloud("web", 3)).isEqualTo(zeroed);
+    assertThat(inCloud("new", 1)).isEqualTo(zeroed);
   }
 
   /** The record of a disk without such ranges stands for that of a release that proves less. */

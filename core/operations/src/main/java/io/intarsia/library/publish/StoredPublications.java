@@ -157,6 +157,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       for (int disk = 0; disk < details.disks().size(); disk++) {
         disks.add(served.digest(id, Kind.QCOW2, disk, progress).sha256());
       }
+      warnOfDeletedData(found, isExact, progress);
       long now = Instant.now().getEpochSecond();
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
       file.replay(new ArrayList<>(List.of(entry))); // computing the digests can take minutes
@@ -174,6 +175,21 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
           original,
           disks);
     });
+  }
+
+  private void warnOfDeletedData(VersionFinder.Found found, boolean isExact, Progress progress)
+      throws IOException {
+    String version = found.image().name() + "@" + found.number();
+    if (isExact) {
+      progress.note(
+          version
+              + " keeps the bytes that an earlier release published, including any deleted data");
+      return;
+    }
+    for (String place : files.unzeroed(found.version())) {
+      progress.note(
+          version + " may reveal deleted data, because this is served as it is: " + place);
+    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.formats.image.qcow2.Qcow2File;
 import io.intarsia.library.checkin.AttachmentBytes;
+import io.intarsia.library.checkin.plan.FreeData;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.progress.Progress;
@@ -92,6 +93,11 @@ public final class StableFiles {
   /** Whether a kept file must not be served, because it would reveal what is zeroed. */
   public boolean withholdsOriginal() throws IOException {
     return !mayReadAll && !variant().isEmpty();
+  }
+
+  /** Describes the places of a version in which even zeroed files may have deleted data. */
+  public List<String> unzeroed(Version version) throws IOException {
+    return zeroedFiles.examine(version, FreeData::missed);
   }
 
   /** Identifies the zeroed ranges; empty if the files are the same as the exact ones. */

@@ -1,7 +1,7 @@
 package io.intarsia.library.stable;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -87,7 +87,7 @@ public final class ZeroedFiles {
       throw new LibraryException(
           "cannot record the version's free blocks in a read-only store; download it once from a writable store, or use 'intarsia checkout'");
     }
-    String text = ZeroedRanges.encode(find(Fingerprint.read(version.manifest(), 0)));
+    String text = ZeroedRanges.encode(examine(version, FreeData::find));
     if (text.length() > ServiceFiles.MAX_BYTES) {
       throw new LibraryException(
           "the version's free space is too fragmented to record; check it in with '--free-space drop'");
@@ -108,7 +108,8 @@ public final class ZeroedFiles {
     return kept[0];
   }
 
-  private List<RangeList> find(Fingerprint manifest) throws IOException {
+  <T> T examine(Version version, IoFunction<List<ByteSource>, T> search) throws IOException {
+    Fingerprint manifest = Fingerprint.read(version.manifest(), 0);
     int count = workspaces.call(each -> ImageManifest.get(each.objects(), manifest)).disks().size();
     List<ByteSource> disks = new ArrayList<>();
     try {
@@ -116,7 +117,7 @@ public final class ZeroedFiles {
         disks.add(
             workspaces.call(each -> OpenDisk.open(each, session, manifest.toHex(), disks.size())));
       }
-      return FreeData.find(disks);
+      return search.apply(disks);
     } finally {
       StableFiles.closeAll(disks);
     }

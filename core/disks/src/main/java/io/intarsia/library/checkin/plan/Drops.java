@@ -23,7 +23,7 @@ import java.util.Set;
  * whose {@link Ownership} is in doubt, or that a {@link Hibernation} image depends on.
  */
 final class Drops {
-  private static final String FREE_SPACE = "free space";
+  static final String FREE_SPACE = "free space";
   private static final String NOT_PLAIN = "it is not stored as plain disk blocks";
   private static final String SHARED = "it shares blocks with another file";
 

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.record.Dropped;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,10 @@ import java.util.Set;
 /** The free ranges of an image's disks that still hold data, such as that of deleted files. */
 public final class FreeData {
   private static final int STEP_BYTES = 64 << 10;
+  private static final Set<Junk> PAGED = Set.of(Junk.SWAP, Junk.PAGEFILE);
+
+  /** File systems that are written once, and so have no deleted files. */
+  private static final Set<String> PACKED = Set.of(IsoDisks.ISO, "squashfs", "erofs");
 
   private final List<HiddenRanges> hidden = new ArrayList<>();
 
@@ -43,9 +48,14 @@ public final class FreeData {
                 .formatted(each.region().name()));
       }
     }
+    return withData(disks, plan.droppedRanges());
+  }
+
+  private static List<RangeList> withData(List<ByteSource> disks, List<RangeList> ranges)
+      throws IOException {
     List<RangeList> found = new ArrayList<>();
     byte[] buffer = new byte[STEP_BYTES];
-    for (RangeList free : plan.droppedRanges()) {
+    for (RangeList free : ranges) {
       ByteSource disk = disks.get(found.size());
       RangeList withData = new RangeList();
       for (int i = 0; i < free.count(); i++) {
@@ -56,6 +66,34 @@ public final class FreeData {
       found.add(withData);
     }
     return found;
+  }
+
+  /**
+   * Describes the places that may hold deleted data although {@link #find} does not report them:
+   * used swap, and volumes whose free blocks are unknown. Reads the metadata of all files.
+   */
+  public static List<String> missed(List<ByteSource> disks) throws IOException {
+    ImagePlan plan = Planner.plan(disks, new PlanOptions(true, true, PAGED));
+    List<String> places = new ArrayList<>();
+    for (Dropped each : plan.dropped()) {
+      if (!each.what().equals(Drops.FREE_SPACE)) {
+        places.add(
+            "%s (%s; check the disk in with '--drop %2$s')".formatted(each.where(), each.what()));
+      }
+    }
+    if (!places.isEmpty()
+        && withData(disks, JunkSearch.everywhere(disks, PAGED).ranges()).stream()
+            .allMatch(each -> each.count() == 0)) {
+      places.clear(); // nothing was ever swapped out
+    }
+    for (RegionPlan each : plan.regions()) {
+      String problem = "swsuspend".equals(each.signature()) ? "hibernation image" : each.problem();
+      boolean isPacked = each.signature() != null && PACKED.contains(each.signature());
+      if (problem != null && !isPacked && !(each.region() instanceof DiskRegion.OfFile)) {
+        places.add("%s (%s)".formatted(each.region().name(), problem));
+      }
+    }
+    return places;
   }
 
   private static boolean hasData(ByteSource disk, long from, long to, byte[] buffer)
