@@ -202,6 +202,28 @@ class FreeBlocksTest {
   }
 
   @Test
+  void aFileOnFatDoesNotRevealTheOneThatHadItsCluster() throws Exception {
+    shell(
+        """
+        yes %s | head -c 100000 >key; echo small >small; seq 3000 >large; head -c 4096 large >whole
+        truncate -s 4M fat.fs; mkfs.vfat -s 8 fat.fs
+        mcopy -i fat.fs key ::; mdel -i fat.fs ::key; mcopy -i fat.fs small whole large ::
+        truncate -s 1M fat.raw; cat fat.fs >>fat.raw; echo 2048,,1 | sfdisk fat.raw
+        """
+            .formatted(KEY));
+    cloud.library.checkIn(request("fat.raw", "fat"), Progress.none());
+    publish("fat", false);
+    byte[] served = anonymous(raw("fat", 1));
+    assertThat(text(served).indexOf(KEY)).isNegative();
+    Files.write(directory.resolve("served.raw"), served);
+    shell(
+        """
+        tail -c 4M served.raw >served.fs; fsck.vfat -n served.fs
+        for file in small whole large; do mtype -i served.fs ::$file | cmp - $file; done
+        """);
+  }
+
+  @Test
   void publishNamesWhatIsServedAsItIs() throws Exception {
     shell(
         """

@@ -32,8 +32,8 @@ public final class FreeData {
   }
 
   /**
-   * For each disk, the ranges that a check-in would drop as free space, except those that are all
-   * zeros. Reads the metadata of all files.
+   * For each disk, the ranges that a check-in would drop as free space and the {@link FileSlack},
+   * except those that are all zeros. Reads the metadata of all files.
    *
    * @throws LibraryException if more memory could give another result
    */
@@ -48,7 +48,7 @@ public final class FreeData {
                 .formatted(each.region().name()));
       }
     }
-    return withData(disks, plan.droppedRanges());
+    return withData(disks, FileSlack.withDroppedRanges(plan));
   }
 
   private static List<RangeList> withData(List<ByteSource> disks, List<RangeList> ranges)
