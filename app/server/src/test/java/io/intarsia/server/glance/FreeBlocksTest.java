@@ -271,23 +271,15 @@ class FreeBlocksTest {
     return notes.toString();
   }
 
-  /** Release 0.6.0 served the same IDs as 0.8.0, but left no trace of that in the store. */
   @Test
-  void idsThatWereNeverRecordedKeepTheirBytes() throws Exception {
-    List<String> ids = List.of(cloudId("web", 1), cloudId("web", 2));
+  void theFirstCloudOfAnEarlierStoreServesZeros() throws Exception {
     for (String file : cloud.library.serviceFiles().list("")) {
       if (file.startsWith("glance")) {
         cloud.library.serviceFiles().change(file, _ -> null);
       }
     }
-    cloud.library.setDefault("web", 3);
-    cloud.library.checkIn(request("exact.raw", "new"), Progress.none());
     assertThat(cloud.library.serviceFiles().list("glance/")).isEmpty();
-    for (String id : ids) {
-      assertThat(loggedIn("/image/v2/images/" + id + "/file")).isEqualTo(exact);
-    }
-    assertThat(inCloud("web", 3)).isEqualTo(zeroed);
-    assertThat(inCloud("new", 1)).isEqualTo(zeroed);
+    assertThat(inCloud("web", 2)).isEqualTo(zeroed);
   }
 
   /** The record of a disk without such ranges stands for that of a release that proves less. */

@@ -24,16 +24,13 @@ import java.util.Set;
  * first serves a cloud, after an upgrade from release 0.6.0, and when a state is lost.
  *
  * <p>Release 0.6.0 offered each default version without recording that. Every version that has been
- * the default therefore gets the properties that it had there. It also gets that ID and its exact
- * data if 0.6.0 may have offered it. A cloud that was only read left no trace, so only a record of
- * a later release rules that out, for the defaults that follow it.
+ * the default therefore gets the properties that it had there, and after an upgrade its ID.
  */
 final class CloudStateRebuild {
   private final CloudFiles files;
   private final Catalog catalog;
   private final Map<Long, List<GlanceImage>> existing = new HashMap<>();
   private final Set<VersionId> formerDefaults = new HashSet<>();
-  private final Set<VersionId> earlyDefaults = new HashSet<>();
   private final Set<VersionId> uploads = new HashSet<>();
   private final Map<Long, ImageState> logged = new HashMap<>();
 
@@ -66,10 +63,8 @@ final class CloudStateRebuild {
   private void readLog() throws IOException {
     Map<Long, Map<Long, Integer>> positions = new HashMap<>();
     long last = catalog.lastRecord();
-    boolean isEarly = !isRecovery;
     for (long number = 1; number <= last; number++) {
       VersionRecord entry = CloudCatalog.logRecord(catalog, number);
-      isEarly &= !isOfLaterRelease(entry);
       long image = ImageState.imageOf(entry.change());
       if (image == 0) {
         continue;
@@ -86,18 +81,8 @@ final class CloudStateRebuild {
       long version = state.name.startsWith(".") ? 0 : state.defaultAmong(positions.get(image));
       if (version != 0) {
         formerDefaults.add(new VersionId(image, version));
-        if (isEarly) {
-          earlyDefaults.add(new VersionId(image, version));
-        }
       }
     }
-  }
-
-  /** Release 0.6.0 cannot open a store that has a record with a trust or with statuses. */
-  private static boolean isOfLaterRelease(VersionRecord entry) {
-    return entry.trust() != null
-        || entry.change() instanceof CatalogChange.StatusChanged
-        || (entry.change() instanceof CatalogChange.DefaultSet set && !set.statuses().isEmpty());
   }
 
   ImageState rebuild(Image image) throws IOException {
@@ -183,8 +168,7 @@ final class CloudStateRebuild {
     GlanceImage first =
         NewImages.first(state, version, null, new Member("accepted", time, time))
             .withMark(Mark.UNHASHED, false);
-    boolean wasOffered = isUpgrade || earlyDefaults.contains(version.id());
-    GlanceImage described = wasOffered ? NewImages.exact(first, version) : first;
+    GlanceImage described = isUpgrade ? NewImages.exact(first, version) : first;
     if (isRecovery && hasOwnAccess) {
       return Visibility.closed(described).hidden();
     }
