@@ -3,6 +3,7 @@ package io.intarsia.maintain.rebase.boot;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.rebase.files.BootFile;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.merge.Change;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.maintain.rebase.merge.PathConflict;
@@ -27,7 +28,7 @@ public final class GeneratedFiles {
 
   private final ThreeTrees trees;
   private final Kernels kernels;
-  private final Set<GeneratedCache> caches = EnumSet.noneOf(GeneratedCache.class);
+  private final Set<StateFile> caches = EnumSet.noneOf(StateFile.class);
   private final Set<String> changedByBoth = new HashSet<>();
 
   public GeneratedFiles(ThreeTrees trees) throws IOException {
@@ -40,7 +41,7 @@ public final class GeneratedFiles {
   }
 
   /** The caches that {@link #withoutFalseConflicts} found to be changed on both sides. */
-  Set<GeneratedCache> caches() {
+  Set<StateFile> caches() {
     return caches;
   }
 
@@ -56,7 +57,7 @@ public final class GeneratedFiles {
     List<PathConflict> conflicts = new ArrayList<>();
     for (PathConflict conflict : plan.conflicts()) {
       String path = conflict.path();
-      GeneratedCache cache = GeneratedCache.of(path);
+      StateFile cache = StateFile.generating(path);
       DirectoryEntry their = trees.theirFiles().stored(path);
       if (cache != null && trees.willHave(cache.program())) {
         caches.add(cache);

@@ -6,7 +6,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.rebase.accounts.AccountNumbers;
 import io.intarsia.maintain.rebase.accounts.Accounts;
 import io.intarsia.maintain.rebase.files.EntryTranslation;
-import io.intarsia.maintain.rebase.files.ExcludedFiles;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.layout.DiskLayout;
 import io.intarsia.maintain.rebase.layout.GuestSystem;
@@ -169,7 +169,7 @@ public final class BaseTranslation {
     names.addAll(theirs.children(directory).keySet());
     for (String name : names) {
       String path = directory + "/" + name;
-      if (PACKAGED.matcher(path).matches() || ExcludedFiles.isExcluded(path)) {
+      if (PACKAGED.matcher(path).matches() || StateFile.isExcluded(path)) {
         continue;
       }
       DirectoryEntry before = common.stored(path);

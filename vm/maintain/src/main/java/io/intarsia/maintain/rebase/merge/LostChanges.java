@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
-import io.intarsia.maintain.rebase.files.ExcludedFiles;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class LostChanges {
     for (String name : ours.children(directory).keySet()) {
       String path = directory + "/" + name;
       DirectoryEntry our = ours.stored(path);
-      if (our == null || ExcludedFiles.isExcluded(path) || ExcludedFiles.isRegenerated(path)) {
+      if (our == null || StateFile.isExcluded(path) || StateFile.isCache(path)) {
         continue;
       }
       DirectoryEntry before = common.stored(path);

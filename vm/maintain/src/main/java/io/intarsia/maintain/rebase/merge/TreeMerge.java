@@ -7,7 +7,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.tree.TreeEntry;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
-import io.intarsia.maintain.rebase.files.ExcludedFiles;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.text.SettingsMerge;
 import java.io.IOException;
@@ -102,7 +102,7 @@ public final class TreeMerge {
       return;
     }
     if (isRebuilt
-        && ExcludedFiles.isDatabase(path)
+        && StateFile.isDatabase(path)
         && !SystemFiles.isSameBelow(path, common, ours, depth)) {
       if (!SystemFiles.isSameBelow(path, common, theirs, depth)) {
         keptDatabases.add(path);
@@ -150,9 +150,9 @@ public final class TreeMerge {
     if (equalsIgnoringTimes(our, their)) {
       return;
     }
-    if (ExcludedFiles.isExcluded(path)
+    if (StateFile.isExcluded(path)
         || (isRebuilt
-            && ExcludedFiles.isUniqueToBuild(path)
+            && StateFile.isUniqueToBuild(path)
             && their != null
             && (our != null || entries.before != null))
         || (ours.isMountPoint(path) && !theirs.isMountPoint(path))) {
@@ -181,14 +181,14 @@ public final class TreeMerge {
     }
     if (equalsIgnoringTimes(entries.before, entries.our)) {
       takeTheirs(entries);
-    } else if (!ExcludedFiles.isRegenerated(entries.path)) {
+    } else if (!StateFile.isCache(entries.path)) {
       mergeBothChanges(entries);
     }
   }
 
   /** Merges a path that is a directory on only one side. */
   private void mergeTypeChange(Entries entries, int depth) throws IOException {
-    if (ExcludedFiles.isExcluded(entries.path)
+    if (StateFile.isExcluded(entries.path)
         || packages.has(entries.path) // a package changes it, as usrmerge does with /bin
         || SystemFiles.isSameBelow(entries.path, common, theirs, depth)) {
       return;
@@ -219,7 +219,7 @@ public final class TreeMerge {
     RecordFile.Merged merged =
         records.merge(common.read(path), ours.read(path), their, prefersTheirs);
     write(entries, merged.text());
-    if (!merged.conflicts().isEmpty() && !ExcludedFiles.isRegenerated(path)) {
+    if (!merged.conflicts().isEmpty() && !StateFile.isCache(path)) {
       conflicts.add(new PathConflict(path, merged.conflicts(), winner));
     }
   }

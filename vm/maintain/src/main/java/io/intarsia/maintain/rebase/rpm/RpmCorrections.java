@@ -6,7 +6,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.accounts.Accounts;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
-import io.intarsia.maintain.rebase.files.ExcludedFiles;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
 import io.intarsia.maintain.rebase.merge.MergePlan;
@@ -57,7 +57,7 @@ final class RpmCorrections {
       }
       DirectoryEntry their = theirs.files().stored(path);
       boolean isAltered = altered.contains(file);
-      if (ExcludedFiles.isExcluded(path)) {
+      if (StateFile.isExcluded(path)) {
         if (isAltered && their == null && ours.find(path) == null && file.isRegular()) {
           removals.add(new Change.Removal(path));
         }
