@@ -20,7 +20,8 @@ EDITS = {
     "`edit -- touch x`": ["--", "touch", "x"],
     "`edit --chroot`, copying 1,000 small files": ["--chroot", "--", "cp", "-r", "/opt/small", "/opt/copy"],
     "`edit`, copying 1,000 small files": ["--", "cp", "-r", "opt/small", "opt/copy"],
-    "`edit`, writing 100 MB": ["--", "sh", "-c", "head -c 100000000 /dev/urandom >opt/large"],
+    "`edit`, writing 100 MB in blocks of 8 KiB": ["--", "sh", "-c", "head -c 100000000 /dev/urandom >opt/large"],
+    "`edit`, writing 100 MB in blocks of 1 MB": ["--", "dd", "if=/dev/urandom", "of=opt/large", "bs=1MB", "count=100"],
 }
 
 
