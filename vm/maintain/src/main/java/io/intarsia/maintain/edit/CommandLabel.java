@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.intarsia.store.crypt.Argon2id;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Names a command in a version's message, which every reader sees. Arguments and variables may be
@@ -23,7 +26,7 @@ public final class CommandLabel {
    *
    * @param variables as the user gave them: {@code NAME} or {@code NAME=VALUE}
    */
-  public static String of(List<String> command, List<String> variables) {
+  static String of(List<String> command, List<String> variables) {
     if (command.isEmpty()) {
       return "";
     }
@@ -33,6 +36,12 @@ public final class CommandLabel {
     String words =
         command.size() + "\0" + String.join("\0", command) + "\0" + String.join("\0", variables);
     return command.getFirst() + " (command " + hash(words) + ")";
+  }
+
+  /** Computes the label while the edit runs, because the hash is slow by design. */
+  public static Supplier<String> inBackground(List<String> command, List<String> variables) {
+    Executor thread = Thread.ofPlatform().name("command-label").daemon()::start;
+    return CompletableFuture.supplyAsync(() -> of(command, variables), thread)::join;
   }
 
   private static String hash(String text) {

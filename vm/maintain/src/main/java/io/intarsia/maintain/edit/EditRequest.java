@@ -4,6 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.CommitRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record EditRequest(
     @Nullable NewSize size,
     List<String> command,
-    String commandLabel,
+    Supplier<String> commandLabel,
     List<Login> logins,
     Access access,
     @Nullable String part,
@@ -65,7 +66,7 @@ public record EditRequest(
     return new EditRequest(
         null,
         List.of(),
-        "",
+        commandLabel,
         logins,
         access,
         part,
@@ -85,7 +86,7 @@ public record EditRequest(
       steps.add(size.description());
     }
     if (!command.isEmpty()) {
-      steps.add(commandLabel);
+      steps.add(commandLabel.get());
     }
     logins.stream().map(Login::description).distinct().forEach(steps::add);
     return String.join("; ", steps);

@@ -246,7 +246,7 @@ public final class EditCommand extends DiskServingCommand {
         new EditRequest(
             size.orNull(),
             command(),
-            message.isAbsent() ? CommandLabel.of(command(), variables()) : "",
+            message.isAbsent() ? CommandLabel.inBackground(command(), variables()) : () -> "",
             logins(),
             access(),
             part.orNull(),
