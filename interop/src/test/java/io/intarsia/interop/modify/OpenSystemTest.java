@@ -84,6 +84,38 @@ class OpenSystemTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"vm", "host"})
+  void programsAndCatSeeTheGuestsBindMountsAndMountUnits(String backend) {
+    Tool.script(
+        directory,
+        """
+        cd tree; mkdir -p data/opt/app data/srv data/app opt srv again masked scratch
+        printf '%s\\n' '/opt /again none rbind' '/data/app /opt/app none bind' '/data/opt /opt none bind' \\
+          '/etc /etc none bind,nosuid' 'tmpfs /scratch tmpfs' >etc/fstab
+        echo covered >scratch/file
+        units=etc/systemd/system packaged=usr/lib/systemd/system
+        mkdir -p $units/local-fs.target.wants $units/srv.mount.d $packaged
+        for each in srv masked; do
+          printf '[Mount]\\nWhat=/data/opt\\nWhere=/%s\\nOptions=bind\\n' $each >$packaged/$each.mount
+          ln -s /$packaged/$each.mount $units/local-fs.target.wants
+        done
+        printf '[Mount]\\nWhat=/data/srv\\n' >$units/srv.mount.d/source.conf
+        ln -s /dev/null $units/masked.mount
+        """);
+    checkIn();
+    String script = "for each in opt again/app srv masked; do echo $each >/$each/file; done";
+
+    from("\"$@\"", backend, "edit", "base", "--chroot", "--", "sh", "-ec", script);
+
+    Map.of("opt", "/data/opt", "again/app", "/data/app", "srv", "/data/srv", "masked", "/masked")
+        .forEach((seen, stored) -> {
+          assertThat(text(stored + "/file")).isEqualTo(seen + "\n");
+          assertThat(text("/" + seen + "/file")).isEqualTo(seen + "\n");
+        });
+    assertThat(cli.run("cat", "base:/scratch/file").err()).contains("hides the stored files");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vm", "host"})
   void programsGetAnOrdinaryChrootAndNothingOfTheHost(String backend) {
     checkIn("set_inode_field /etc/resolv.conf flags 0x80010");
     String script =

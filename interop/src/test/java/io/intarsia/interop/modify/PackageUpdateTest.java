@@ -151,6 +151,37 @@ class PackageUpdateTest {
   }
 
   @Test
+  void updatesAndRebasesThroughABindMount() throws IOException {
+    for (String name : List.of("app", "own")) {
+      mirror.publish(name, "1");
+    }
+    String bind = "mkdir data; mv opt data; mkdir opt; echo /data/opt /opt none bind >etc/fstab";
+    checkIn(bind, "app_1");
+    cli.good("checkin", mirror.disk("web", bind, "app_1 own_1"), "web", "--derived-from", "base");
+    mirror.publish("app", "2");
+
+    update("base", true);
+    cli.good("edit", "base", "--", "sh", "-c", "echo new >opt/setting");
+    cli.good("rebase", "web", "--onto", "base");
+
+    assertThat(text("cat", "base:/data/opt/app")).isEqualTo("2\n");
+    assertThat(text("cat", "web:/opt/app")).isEqualTo("2\n");
+    assertThat(text("cat", "web:/opt/own")).isEqualTo("1\n");
+    assertThat(text("cat", "web:/opt/setting")).isEqualTo("new\n");
+  }
+
+  @Test
+  void refusesToWriteWhereTheGuestMountsAnotherDisk() {
+    mirror.publish("app", "1");
+    checkIn("printf '%s ext4\\n' 'LABEL=logs /var/log' 'LABEL=apps /opt' >etc/fstab", "app_1");
+    mirror.publish("app", "2");
+
+    assertThatThrownBy(() -> update("base", true))
+        .hasMessageContainingAll("would not see the new /opt/app", "LABEL=apps at /opt");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  @Test
   void failsIfASourceIsUnreachableOrThereIsNone() {
     mirror.publish("app", "1");
     checkIn(

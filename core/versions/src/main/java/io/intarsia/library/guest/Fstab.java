@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses {@code /etc/fstab} for mount points and btrfs subvolumes. */
@@ -30,6 +33,14 @@ public final class Fstab {
 
   private static final String SUBVOLUME = "subvol=";
 
+  /** File system types that store nothing, so that no version is expected to contain them. */
+  private static final Set<String> VIRTUAL =
+      Set.of(
+          ("binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts devtmpfs efivarfs fusectl"
+                  + " hugetlbfs ignore mqueue nfsd proc pstore ramfs rpc_pipefs securityfs"
+                  + " selinuxfs swap sysfs tmpfs tracefs usbfs xenfs")
+              .split(" "));
+
   private Fstab() {}
 
   /** An entry: a device path or a tag like {@code UUID=X}, and a directory without final slash. */
@@ -38,6 +49,21 @@ public final class Fstab {
     /** Whether it is mounted at boot, or on first access. */
     public boolean isAutomatic() {
       return !options.contains("noauto") || options.contains("x-systemd.automount");
+    }
+
+    /** Whether the device is a directory or file that is mounted at a second path. */
+    public boolean isBind() {
+      return options.contains("bind") || isRecursiveBind();
+    }
+
+    /** Whether the mounts below the source are bound too. */
+    public boolean isRecursiveBind() {
+      return options.contains("rbind");
+    }
+
+    /** Whether its files exist only while the guest runs. */
+    public boolean isVirtual() {
+      return isBind() ? device.matches("/(dev|proc|run|sys)(/.*)?") : VIRTUAL.contains(type);
     }
 
     /** The absolute path of the btrfs subvolume; null for none. */
@@ -109,6 +135,16 @@ public final class Fstab {
                     ? List.of(unescape(fields[OPTIONS]).replace("\"", "").split(",", -1))
                     : List.of()))
         .toList();
+  }
+
+  /** The entry with these fields, of which the type and options may be empty; none if invalid. */
+  static List<Line> entry(String device, String directory, String type, String options) {
+    return device.isEmpty() || !directory.matches("/.+")
+        ? List.of()
+        : read(
+            Stream.of(device, directory, type.isEmpty() ? "auto" : type, options)
+                .map(field -> field.replace(" ", "\\040"))
+                .collect(Collectors.joining(" ")));
   }
 
   /** A device in the form of {@link Line#device}. */

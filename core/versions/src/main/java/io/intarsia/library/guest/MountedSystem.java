@@ -1,6 +1,8 @@
 package io.intarsia.library.guest;
 
+import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.MountTable;
@@ -17,7 +19,6 @@ import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,13 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a version as its guest sees them, with the file systems that it mounts. */
 public final class MountedSystem {
-  /** File system types that store nothing, so that no version is expected to contain them. */
-  private static final Set<String> VIRTUAL =
-      Set.of(
-          ("binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts devtmpfs efivarfs fusectl"
-                  + " hugetlbfs ignore mqueue nfsd proc pstore ramfs rpc_pipefs securityfs"
-                  + " selinuxfs swap sysfs tmpfs tracefs usbfs xenfs")
-              .split(" "));
+  /** Each recursive bind mount can double the number of mounts. */
+  private static final int MAX_BOUND_BELOW = 1000;
 
   private final ChunkReader reader;
   private final GuestFileSystems fileSystems;
@@ -41,6 +37,7 @@ public final class MountedSystem {
   private MountedPath root;
   private List<Fstab.Line> fstab = List.of();
   private boolean metDamage;
+  private int boundBelow;
 
   /** The problems of the mounts whose files belong on the machine's disks. */
   private final Set<String> diskProblems = new HashSet<>();
@@ -163,12 +160,9 @@ public final class MountedSystem {
       }
     }
     FstabDevices devices = fileSystems.devices(root.fileSystem().partition(), lines);
-    lines.removeIf(line -> isRoot(line) || (VIRTUAL.contains(line.type()) && !isBind(line)));
-    lines.sort(
-        Comparator.comparing(MountedSystem::isBind)
-            .thenComparingInt(line -> line.directory().split("/", -1).length));
+    lines.removeIf(line -> isRoot(line) || (line.isVirtual() && !line.type().equals("tmpfs")));
     List<Fstab.Line> deferred = new ArrayList<>();
-    for (Fstab.Line line : lines) {
+    for (Fstab.Line line : MountOrder.of(lines)) {
       if (!mount(line, devices, false)) {
         deferred.add(line);
       }
@@ -216,7 +210,13 @@ public final class MountedSystem {
         return false;
       }
       point = target == null ? point : target.shown();
-      MountedPath source = isBind(line) ? bindSource(line) : source(line, devices, point);
+      if (line.isVirtual()) {
+        if (line.isAutomatic() && target != null && hasEntries(target)) {
+          throw new LibraryException("that hides the stored files from the guest");
+        }
+        return true;
+      }
+      MountedPath source = line.isBind() ? bindSource(line) : source(line, devices, point);
       if (source == null || point.length == 1) {
         return true;
       }
@@ -225,7 +225,9 @@ public final class MountedSystem {
             "the mount point does not exist; you can find the files in partition "
                 + source.fileSystem().partition());
       }
+      List<MountedPath> inner = line.isRecursiveBind() ? source.mountsBelow() : List.of();
       mounts.mount(point, source);
+      bindBelow(point, source, inner);
     } catch (LibraryException e) {
       fail(line, point, String.valueOf(e.getMessage()));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
@@ -235,12 +237,31 @@ public final class MountedSystem {
     return true;
   }
 
+  private boolean hasEntries(MountedPath directory) throws IOException {
+    return directory.entry().type() == FileType.DIRECTORY
+        && new DirectoryCursor(reader::readObject, directory.entry().requireDirectory()).next()
+            != null;
+  }
+
+  private void bindBelow(byte[] point, MountedPath source, List<MountedPath> inner)
+      throws LibraryException {
+    boundBelow += inner.size();
+    if (boundBelow > MAX_BOUND_BELOW) {
+      throw new LibraryException("it repeats too many other mounts");
+    }
+    int start = source.shown().length == 1 ? 0 : source.shown().length;
+    for (MountedPath each : inner) {
+      String rest = new String(each.shown(), StandardCharsets.ISO_8859_1).substring(start);
+      mounts.mount(MountTable.path(new String(point, StandardCharsets.ISO_8859_1) + rest), each);
+    }
+  }
+
   private void fail(Fstab.Line line, byte[] point, String reason) {
     String origin = fstab.contains(line) ? "the image's /etc/fstab" : "the image";
     String entry = origin + " mounts " + line.device() + " at " + line.directory();
     String problem = entry + ", but " + reason;
     mounts.fail(point, problem);
-    if (!isBind(line) && DiskMounts.isExpected(line)) {
+    if (!line.isBind() && DiskMounts.isExpected(line)) {
       diskProblems.add(problem);
     } else if (line.isAutomatic()) {
       otherProblems.add(problem);
@@ -248,7 +269,7 @@ public final class MountedSystem {
   }
 
   private @Nullable MountedPath bindSource(Fstab.Line line) throws IOException {
-    if (!line.isAutomatic() || line.device().matches("/(dev|proc|run|sys)(/.*)?")) {
+    if (!line.isAutomatic()) {
       return null;
     }
     MountedPath source = find(root, line.device());
@@ -321,10 +342,6 @@ public final class MountedSystem {
 
   private static boolean isRoot(Fstab.Line line) {
     return line.directory().equals("/");
-  }
-
-  private static boolean isBind(Fstab.Line line) {
-    return line.options().contains("bind") || line.options().contains("rbind");
   }
 
   private static byte[] bytes(String path) {

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * The devices that a system mounts without {@code /etc/fstab}, as the entries that would have the
  * same effect: systemd's mount units, discoverable partitions, and OpenWrt's settings.
  */
-record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
-  private static final String UNITS = "/etc/systemd/system/";
+record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root)
+    implements MountUnits.Root {
   private static final String GENERATOR = "systemd-gpt-auto-generator";
 
   /** Mount points by partition type, as in the Discoverable Partitions Specification. */
@@ -38,9 +37,6 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
           "933ac7e1-2eb4-4f13-b844-0e14e2aef915", "/home",
           "3b8f8425-20e0-4f3b-907f-1a25a76f98e8", "/srv");
 
-  /** Snaps are not examined. */
-  private static final Pattern SNAP = Pattern.compile("(/var|/var/lib/snapd)?/snap/.*");
-
   /**
    * Adds the entries. Where several have the same mount point, the first takes precedence.
    *
@@ -48,7 +44,7 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
    */
   boolean addTo(List<Fstab.Line> lines) throws IOException {
     try {
-      addUnits(lines);
+      lines.addAll(MountUnits.read(this));
       addOpenWrt(lines);
       addDiscoverable(lines);
       return true;
@@ -60,29 +56,6 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
     }
   }
 
-  private void addUnits(List<Fstab.Line> lines) throws IOException {
-    List<String> names = list(UNITS);
-    TreeSet<String> enabled = new TreeSet<>();
-    if (names.stream().anyMatch(name -> name.endsWith(".mount"))) {
-      for (String name : names) {
-        if (name.endsWith(".wants") || name.endsWith(".requires")) {
-          list(UNITS + name).forEach(unit -> enabled.add(unit.replace(".automount", ".mount")));
-        }
-      }
-    }
-    for (String name : names) {
-      if (name.endsWith(".mount") && enabled.contains(name)) {
-        String unit = text(UNITS + name);
-        add(
-            lines,
-            value(unit, "What[ \\t]*="),
-            value(unit, "Where[ \\t]*="),
-            value(unit, "Type[ \\t]*="),
-            value(unit, "Options[ \\t]*="));
-      }
-    }
-  }
-
   private void addOpenWrt(List<Fstab.Line> lines) throws IOException {
     for (String section : text("/etc/config/fstab").split("(?m)^config\\b", -1)) {
       String target = option(section, "target");
@@ -90,7 +63,7 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
         String uuid = option(section, "uuid");
         String label = option(section, "label");
         String device = label.isEmpty() ? option(section, "device") : "LABEL=" + label;
-        add(lines, uuid.isEmpty() ? device : "UUID=" + uuid, target, "", "");
+        add(lines, uuid.isEmpty() ? device : "UUID=" + uuid, target);
       }
     }
   }
@@ -106,7 +79,7 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
     }
     for (Map.Entry<String, StoredPlace> each : first.entrySet()) {
       if (isGeneratorEnabled() && list(each.getKey()).isEmpty()) {
-        add(lines, "PARTUUID=" + each.getValue().uuid(), each.getKey(), "", "");
+        add(lines, "PARTUUID=" + each.getValue().uuid(), each.getKey());
       }
     }
   }
@@ -116,22 +89,8 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
         && !list("/etc/systemd/system-generators").contains(GENERATOR);
   }
 
-  private static void add(
-      List<Fstab.Line> lines, String device, String directory, String type, String options) {
-    if (!device.isEmpty() && directory.matches("/.+") && !SNAP.matcher(directory).matches()) {
-      String line =
-          "%s %s %s %s"
-              .formatted(
-                  field(device),
-                  field(directory),
-                  type.isEmpty() ? "auto" : field(type),
-                  field(options));
-      Fstab.read(line).stream().filter(DiskMounts::isLocal).forEach(lines::add);
-    }
-  }
-
-  private static String field(String text) {
-    return text.replace(" ", "\\040");
+  private static void add(List<Fstab.Line> lines, String device, String directory) {
+    Fstab.entry(device, directory, "", "").stream().filter(DiskMounts::isLocal).forEach(lines::add);
   }
 
   private static String option(String section, String name) {
@@ -144,14 +103,16 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
     return line.find() ? line.group(1).strip() : "";
   }
 
-  private String text(String path) throws IOException {
+  @Override
+  public String text(String path) throws IOException {
     DirectoryEntry file = find(path);
     return file == null || file.type() != FileType.FILE
         ? ""
         : ContentBytes.text(reader, file, Fstab.MAX_BYTES);
   }
 
-  private List<String> list(String path) throws IOException {
+  @Override
+  public List<String> list(String path) throws IOException {
     List<String> names = new ArrayList<>();
     DirectoryEntry directory = find(path);
     if (directory != null && directory.type() == FileType.DIRECTORY) {

@@ -6,7 +6,6 @@ import io.intarsia.library.guest.FstabDevices;
 import io.intarsia.library.view.StoredPlace;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,14 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions and volumes that a guest mounts besides its root, such as {@code /boot}. */
 public final class SystemParts {
-  public static final Comparator<Mount> OUTER_FIRST =
-      Comparator.comparingInt(mount -> mount.line().directory().split("/+", -1).length);
-
   private SystemParts() {}
 
   public record Mount(Part part, Fstab.Line line) {}
 
-  /** The fstab mounts of the available parts, except {@code /}; outer directories first. */
+  /** The fstab mounts of the available parts, except {@code /}. */
   public static List<Mount> mounts(FstabDevices devices, List<Fstab.Line> fstab, List<Part> parts)
       throws IOException {
     List<Mount> mounts = new ArrayList<>();
@@ -32,7 +28,6 @@ public final class SystemParts {
         mounts.add(new Mount(part, line));
       }
     }
-    mounts.sort(OUTER_FIRST);
     return mounts;
   }
 

@@ -16,6 +16,7 @@ import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.boot.GeneratedFiles;
 import io.intarsia.maintain.rebase.boot.Kernels;
 import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.merge.ConflictCommand;
 import io.intarsia.maintain.rebase.merge.LostChanges;
@@ -182,6 +183,7 @@ public final class Rebase {
           systems.open(live.name(), Systems.Scope.forPackages(trees.common(), trees.theirs()));
       try (mounted) {
         requireMounted(trees, plan, mounted);
+        HiddenFiles hidden = new HiddenFiles(mounted);
         HostKeys hostKeys = new HostKeys(mounted.files());
         BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
         upgrade.beforeMerge(mounted);
@@ -193,6 +195,7 @@ public final class Rebase {
           Consumer<String> warn = warning -> progress.note(ours + ": " + warning);
           hostKeys.restore(warn);
           boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
+          hidden.requireUnchanged();
           mounted.requireBootable();
           mounted.relabel(warn);
         }

@@ -2,6 +2,7 @@ package io.intarsia.maintain.system;
 
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.maintain.agent.CapturedStreams;
 import io.intarsia.maintain.agent.ImageFiles;
@@ -18,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A mounted live image: its root file system and the fstab entries on the same disk. It behaves the
- * same in both back ends. Not thread-safe.
+ * A mounted live image: its root file system and its other mounts from the same disk. It behaves
+ * the same in both back ends. Not thread-safe.
  */
 public final class OpenSystem implements AutoCloseable {
   /** For a program that nobody watches. Enough for a large upgrade on an emulated processor. */
@@ -91,6 +92,11 @@ public final class OpenSystem implements AutoCloseable {
   /** Whether one of the image's file systems is mounted at this directory of the guest. */
   public boolean hasMounted(String directory) {
     return mounts.hasMounted(directory);
+  }
+
+  /** The guest's mounts whose source or mount point is missing. Their directories show through. */
+  public List<Fstab.Line> unavailableMounts() {
+    return mounts.unavailable();
   }
 
   /**

@@ -8,6 +8,7 @@ import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.backend.BackendTool;
+import io.intarsia.maintain.disk.BindMount;
 import io.intarsia.maintain.disk.Part;
 import java.io.IOException;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Corrects SELinux labels. A back end labels new files wrongly or not at all. */
 record SelinuxLabels(Backend backend, SystemMounts mounts, Chroot chroot) {
@@ -70,17 +72,30 @@ record SelinuxLabels(Backend backend, SystemMounts mounts, Chroot chroot) {
     List<String> directories = new ArrayList<>();
     for (SystemMounts.Mounted each : mounts.list()) {
       Part part = each.part();
-      if (part != null && !WITHOUT_LABELS.contains(part.fileSystem().type())) {
+      BindMount bind = each.bind();
+      if (part != null
+          && (bind == null || bind.belongsAtTarget())
+          && !WITHOUT_LABELS.contains(part.fileSystem().type())) {
         directories.add(each.directory().isEmpty() ? "/" : each.directory());
       }
     }
     return directories;
   }
 
+  /** The second paths of bound directories, for which the policy has other labels. */
+  private List<String> aliases() {
+    return mounts.list().stream()
+        .flatMap(each -> Stream.ofNullable(each.bind()))
+        .filter(BindMount::hasAlias)
+        .map(bind -> RawText.decode(bind.alias()))
+        .toList();
+  }
+
   /** Preferred, because it spares the image's programs the privilege to set labels. */
   private boolean applyWithHostTool(String contexts) throws IOException {
     String root = RawText.decode(backend.root());
     List<String> arguments = new ArrayList<>(List.of("-m", "-r", root));
+    aliases().forEach(alias -> arguments.addAll(List.of("-e", root + alias)));
     arguments.add(root + RawText.decode(mounts.files().resolve(contexts)));
     directories().forEach(directory -> arguments.add(root + RawText.decode(directory)));
     try {
@@ -97,6 +112,7 @@ record SelinuxLabels(Backend backend, SystemMounts mounts, Chroot chroot) {
     for (String foreign : List.of("/proc", "/sys", "/dev", "/run")) {
       command.addAll(List.of("-e", foreign));
     }
+    aliases().forEach(alias -> command.addAll(List.of("-e", alias)));
     command.add(contexts);
     directories().forEach(directory -> command.add(RawText.decode(directory)));
     return chroot.label(command);

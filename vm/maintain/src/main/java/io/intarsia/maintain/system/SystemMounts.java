@@ -1,20 +1,25 @@
 package io.intarsia.maintain.system;
 
 import static io.intarsia.maintain.agent.SystemCallException.EBUSY;
+import static io.intarsia.maintain.disk.BindMount.isAtOrBelow;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
+import io.intarsia.library.guest.MountOrder;
+import io.intarsia.library.guest.MountUnits;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.maintain.agent.Call;
+import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.agent.Space;
 import io.intarsia.maintain.agent.SystemCallException;
 import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.disk.BindMount;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.Part;
 import io.intarsia.maintain.disk.SystemParts;
@@ -22,15 +27,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The file systems of a disk, mounted in the guest's own layout. */
 final class SystemMounts {
-  private static final int MAX_FSTAB_BYTES = 1 << 16;
+  private static final int MS_BIND = 1 << 12;
+
+  /** Each recursive bind mount can double the number of mounts. */
+  private static final int MAX_MOUNTS = 1000;
 
   /** A process that has just exited may briefly keep a file system busy. */
   private static final RetryPolicy WHILE_BUSY =
@@ -38,7 +47,7 @@ final class SystemMounts {
           .then((_, _) -> LockSupport.parkNanos(Duration.ofMillis(100).toNanos()));
 
   /** A path without links, empty for the root; a placeholder has no part. */
-  record Mounted(String directory, @Nullable Part part) {}
+  record Mounted(String directory, @Nullable Part part, @Nullable BindMount bind) {}
 
   private final Backend backend;
   private final LiveDisk disk;
@@ -47,6 +56,7 @@ final class SystemMounts {
   private final ImageFiles files;
   private final List<Mounted> mounted = new ArrayList<>();
   private final Set<String> mountPoints = new HashSet<>();
+  private final List<Fstab.Line> unavailable = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
   SystemMounts(Backend backend, LiveDisk disk, MountPlan plan) {
@@ -70,27 +80,79 @@ final class SystemMounts {
     return mountPoints.contains(directory);
   }
 
+  List<Fstab.Line> unavailable() {
+    return unavailable;
+  }
+
   List<String> notes() {
     return notes;
   }
 
   void mount(StoredVersion version) throws IOException {
     mount(plan.root(), "", plan.subvolume());
-    for (SystemParts.Mount other :
-        plan.isSystem() ? others(version) : List.<SystemParts.Mount>of()) {
-      String directory = RawText.encode(other.line().directory());
-      if (directory.startsWith("/") && files.isDirectory(directory)) {
-        String resolved = files.resolve(directory);
-        if (!resolved.equals("/")) {
-          mountInside(other.part(), other.line(), resolved);
-        }
+    if (!plan.isSystem()) {
+      return;
+    }
+    List<Fstab.Line> lines = MountUnits.withFstab(new MountedRoot(files));
+    Map<Fstab.Line, Part> parts = new LinkedHashMap<>();
+    others(version, lines).forEach(other -> parts.put(other.line(), other.part()));
+    lines.addAll(parts.keySet());
+    for (Fstab.Line line : MountOrder.atBoot(lines)) {
+      String directory = resolveDirectory(line.directory());
+      Part part = parts.get(line);
+      if ("/".equals(directory)) {
+        continue;
+      }
+      if (directory != null && part != null) {
+        mountInside(part, line, directory);
+      } else if (directory == null || !line.isBind() || !bind(line, directory)) {
+        unavailable.add(line);
       }
     }
   }
 
-  private List<SystemParts.Mount> others(StoredVersion version) throws IOException {
-    String fstab = Objects.requireNonNullElse(files.read("/etc/fstab", MAX_FSTAB_BYTES), "");
-    List<Fstab.Line> lines = Fstab.read(RawText.decode(fstab));
+  private @Nullable String resolveDirectory(String path) throws IOException {
+    String raw = RawText.encode(path);
+    return raw.startsWith("/") && files.targetType(raw) == FileStatus.DIRECTORY
+        ? files.resolve(raw)
+        : null;
+  }
+
+  /** Returns false if the source is not available. */
+  private boolean bind(Fstab.Line line, String target) throws IOException {
+    String source = resolveDirectory(line.device());
+    if (source == null
+        || mounted.size() > MAX_MOUNTS
+        || unavailable.stream()
+            .anyMatch(other -> isAtOrBelow(source, RawText.encode(other.directory())))) {
+      return false;
+    }
+    if (!source.equals(target)) {
+      String prefix = source.equals("/") ? "/" : source + "/";
+      List<Mounted> outer = List.copyOf(mounted);
+      bind(source, target);
+      for (Mounted inner : line.isRecursiveBind() ? outer : List.<Mounted>of()) {
+        if (inner.directory.startsWith(prefix) && !isAtOrBelow(source, target)) {
+          bind(inner.directory, target + inner.directory.substring(prefix.length() - 1));
+        }
+      }
+      mountPoints.add(line.directory());
+    }
+    return true;
+  }
+
+  private void bind(String source, String target) throws IOException {
+    Mounted holder =
+        mounted.reversed().stream()
+            .filter(each -> isAtOrBelow(source, each.directory))
+            .findFirst()
+            .orElseThrow();
+    own.call(Call.MOUNT, backend.root() + source, backend.root() + target, "", MS_BIND);
+    mounted.add(new Mounted(target, holder.part, new BindMount(source, target)));
+  }
+
+  private List<SystemParts.Mount> others(StoredVersion version, List<Fstab.Line> lines)
+      throws IOException {
     List<SystemParts.Mount> mounts =
         SystemParts.mounts(
             VersionSystems.devices(version, plan.root().name(), lines), lines, plan.parts());
@@ -101,7 +163,6 @@ final class SystemMounts {
           new DiscoverablePartitions(files, table, Math.max(512, plan.layout().sectorBytes()))
               .mounts(lines, rest));
     }
-    mounts.sort(SystemParts.OUTER_FIRST);
     return mounts;
   }
 
@@ -113,7 +174,7 @@ final class SystemMounts {
     } catch (LibraryException e) {
       notes.add(line.directory() + " in the image was not mounted: " + e.getMessage());
       own.call(Call.MOUNT, "tmpfs", backend.root() + directory, "tmpfs", PartMount.MS_RDONLY);
-      mounted.add(new Mounted(directory, null));
+      mounted.add(new Mounted(directory, null, null));
     }
   }
 
@@ -127,7 +188,7 @@ final class SystemMounts {
           : Part.error(
               part.name() + " cannot be mounted: " + e.getMessage(), List.of(part.details()));
     }
-    mounted.add(new Mounted(directory, part));
+    mounted.add(new Mounted(directory, part, null));
     if (Space.of(files, directory + "/").isReadOnly()) {
       throw Part.error(part.name() + " cannot be mounted read-write", List.of(part.details()));
     }
@@ -162,9 +223,12 @@ final class SystemMounts {
   void unmount() throws IOException {
     backend.saveWithoutDriver();
     while (!mounted.isEmpty()) {
-      String directory = backend.root() + mounted.removeLast().directory();
+      Mounted last = mounted.removeLast();
+      String directory = backend.root() + last.directory();
       WHILE_BUSY.run(_ -> {
-        own.call(Call.MOUNT, "", directory, "", PartMount.MS_REMOUNT | PartMount.MS_RDONLY);
+        if (last.bind() == null) {
+          own.call(Call.MOUNT, "", directory, "", PartMount.MS_REMOUNT | PartMount.MS_RDONLY);
+        }
         return own.call(Call.UMOUNT, directory);
       });
     }

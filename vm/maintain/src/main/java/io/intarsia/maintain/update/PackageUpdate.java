@@ -15,6 +15,7 @@ import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.PackageManagers;
+import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
@@ -91,12 +92,14 @@ public final class PackageUpdate {
       try (system;
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
         system.notes().forEach(warn);
+        HiddenFiles hidden = new HiddenFiles(system);
         HostKeys hostKeys = new HostKeys(system.files());
         script = new UpdateScript(directory, functions, warn);
         if (!install(version, script, request, progress)) {
           return new UpdateResult(script.pending(), script.keptBack(), null);
         }
         hostKeys.restore(warn);
+        hidden.requireUnchanged();
         system.requireBootable();
         system.relabel(warn);
       } finally {

@@ -9,6 +9,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.TreeEntry;
+import io.intarsia.maintain.disk.BindMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A stored system's files by absolute path, one character per byte; the root's path is empty. */
@@ -34,12 +36,17 @@ public final class SystemFiles {
   private final FileTree tree;
 
   /** The other file systems, by mount point. */
-  private final Map<String, FileTree> mounted = new TreeMap<>();
+  private final Map<String, Mounted> mounted = new TreeMap<>();
+
+  /** For each second path of a bound directory, the path at which its files are shown. */
+  private final Map<String, String> aliases = new HashMap<>();
 
   private final Map<String, Map<String, TreeEntry>> listings = new HashMap<>();
   private final Map<String, String> resolvedDirectories = new HashMap<>();
   private final Map<ContentId, byte[]> rewritten = new HashMap<>();
   private EntryTranslation translation = EntryTranslation.NONE;
+
+  private record Mounted(FileTree tree, TreeEntry directory) {}
 
   public SystemFiles(FileTree tree) {
     this.tree = tree;
@@ -51,8 +58,36 @@ public final class SystemFiles {
 
   /** Adds a file system at a mount point. Nothing below it may have been read yet. */
   public void mount(String directory, FileTree files) {
-    mounted.put(normalize(directory), files);
+    mounted.put(normalize(directory), new Mounted(files, files.root()));
+    forgetPaths();
+  }
+
+  /**
+   * Adds a bind mount, if both directories exist. So that no file is merged twice, its {@linkplain
+   * BindMount#alias alias} appears empty, and resolves like a link to the other path.
+   */
+  public void bind(BindMount written) throws IOException {
+    BindMount bind = new BindMount(resolve(written.source()), resolve(written.target()));
+    TreeEntry source = find(bind.source());
+    if (source == null
+        || source.type() != FileType.DIRECTORY
+        || !isDirectory(bind.target())
+        || bind.target().isEmpty()
+        || bind.source().equals(bind.target())) {
+      return;
+    }
+    if (bind.belongsAtTarget()) {
+      mounted.put(bind.target(), new Mounted(treeOf(bind.source()), source));
+    }
+    if (bind.hasAlias()) {
+      aliases.put(bind.alias(), bind.home());
+    }
+    forgetPaths();
+  }
+
+  private void forgetPaths() {
     listings.clear();
+    resolvedDirectories.clear();
   }
 
   /** Shows all entries translated. No file may have been rewritten yet. */
@@ -87,14 +122,15 @@ public final class SystemFiles {
 
   /** Whether everything below a directory is on one file system. */
   public boolean hasNoMountsBelow(String parentPath) {
-    return mounted.keySet().stream().noneMatch(each -> each.startsWith(parentPath + "/"));
+    return Stream.concat(mounted.keySet().stream(), aliases.keySet().stream())
+        .noneMatch(each -> each.startsWith(parentPath + "/"));
   }
 
   private FileTree treeOf(String path) {
     FileTree found = tree;
-    for (Map.Entry<String, FileTree> each : mounted.entrySet()) {
+    for (Map.Entry<String, Mounted> each : mounted.entrySet()) {
       if (path.equals(each.getKey()) || path.startsWith(each.getKey() + "/")) {
-        found = each.getValue(); // the deepest comes last
+        found = each.getValue().tree; // the deepest comes last
       }
     }
     return found;
@@ -134,7 +170,7 @@ public final class SystemFiles {
     }
     Map<String, TreeEntry> children = new TreeMap<>();
     TreeEntry entry = find(parentPath);
-    if (entry != null && entry.type() == FileType.DIRECTORY) {
+    if (entry != null && entry.type() == FileType.DIRECTORY && !aliases.containsKey(parentPath)) {
       treeOf(parentPath)
           .directory(entry)
           .list(
@@ -144,14 +180,19 @@ public final class SystemFiles {
                 return true;
               });
     }
-    mounted.forEach((directory, files) -> {
+    mounted.forEach((directory, mount) -> {
       if (directory.lastIndexOf('/') == parentPath.length() && directory.startsWith(parentPath)) {
-        children.put(directory.substring(parentPath.length() + 1), files.root());
+        children.put(directory.substring(parentPath.length() + 1), mount.directory);
       }
     });
     children.replaceAll((_, child) -> child.with(translation.apply(parentPath, child.stored())));
     listings.put(parentPath, children);
     return children;
+  }
+
+  /** Resolves all symbolic links. */
+  public String resolve(String path) throws IOException {
+    return resolveDirectory(normalize(path), 0);
   }
 
   /** Resolves symbolic links in all but the last component. */
@@ -174,6 +215,8 @@ public final class SystemFiles {
       String text = text(target);
       real =
           resolveDirectory(normalize(text.startsWith("/") ? text : parent + "/" + text), links + 1);
+    } else if (aliases.containsKey(real) && links < MAX_LINKS) {
+      real = resolveDirectory(aliases.get(real), links + 1);
     }
     resolvedDirectories.put(parentPath, real);
     return real;

@@ -5,18 +5,21 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.guest.FstabDevices;
+import io.intarsia.library.guest.MountOrder;
+import io.intarsia.library.guest.MountUnits;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.disk.BindMount;
 import io.intarsia.maintain.disk.SystemParts;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.system.DiscoverablePartitions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scheme the type of the partition table
  * @param mounts the volume of each mount point, with those that systemd mounts without an entry
- * @param fstab the entries, by mount point
+ * @param fstab the entries and the mount units, by mount point
  */
 public record DiskLayout(
     String scheme,
@@ -57,14 +60,17 @@ public record DiskLayout(
     }
     DiskLayout layout =
         new DiskLayout(
-            details.scheme(), List.copyOf(volumes.values()), new TreeMap<>(), new HashMap<>());
+            details.scheme(),
+            List.copyOf(volumes.values()),
+            new TreeMap<>(),
+            new LinkedHashMap<>());
     String rootName = Objects.requireNonNull(VersionSystems.of(stored).root()).partition();
     GuestVolume rootVolume = volumes.get(rootName);
     if (rootVolume == null) {
       throw new LibraryException(version + ": the system is not on the first disk");
     }
     layout.mounts.put("/", rootVolume);
-    List<Fstab.Line> lines = parse(root.read(FSTAB));
+    List<Fstab.Line> lines = MountUnits.withFstab(new StoredRoot(root));
     FstabDevices devices = VersionSystems.devices(stored, rootName, lines);
     for (Fstab.Line line : lines) {
       layout.fstab.putIfAbsent(line.directory(), line);
@@ -127,6 +133,17 @@ public record DiskLayout(
       }
     });
     return others;
+  }
+
+  /** The bind mounts that the guest makes at boot, in their order; one character per byte. */
+  List<BindMount> binds() {
+    return MountOrder.atBoot(List.copyOf(fstab.values())).stream()
+        .filter(Fstab.Line::isBind)
+        .map(line ->
+            new BindMount(
+                SystemFiles.normalize(RawText.encode(line.device())),
+                RawText.encode(line.directory())))
+        .toList();
   }
 
   /** Where the EFI system partition is mounted at boot; empty if it is not. */

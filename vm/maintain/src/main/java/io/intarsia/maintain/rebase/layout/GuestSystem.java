@@ -4,6 +4,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.maintain.disk.BindMount;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.system.EditedSystem;
 import io.intarsia.packages.VersionOrder;
@@ -31,7 +32,7 @@ public record GuestSystem(ImageReference version, DiskLayout layout, SystemFiles
    * Opens a version.
    *
    * @param image for a base, the image's layout, which decides where its EFI system partition
-   *     appears
+   *     appears, and which of its bind mounts count
    */
   public static GuestSystem open(
       Library library, OpenTrees open, ImageReference version, @Nullable DiskLayout image)
@@ -53,6 +54,12 @@ public record GuestSystem(ImageReference version, DiskLayout layout, SystemFiles
       files.mount(
           SystemFiles.text(each.getKey().getBytes(StandardCharsets.UTF_8)),
           stored.tree(each.getValue().name()));
+    }
+    List<BindMount> wanted = (image == null ? layout : image).binds();
+    for (BindMount bind : layout.binds()) {
+      if (wanted.contains(bind)) {
+        files.bind(bind);
+      }
     }
     return new GuestSystem(version, layout, files);
   }

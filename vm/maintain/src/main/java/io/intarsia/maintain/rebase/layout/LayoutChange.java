@@ -1,6 +1,10 @@
 package io.intarsia.maintain.rebase.layout;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.disk.BindMount;
+import io.intarsia.maintain.rebase.files.StateFile;
+import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ public record LayoutChange(GuestSystem common, GuestSystem ours, GuestSystem the
   public void requireMergeable() throws IOException {
     requireSameFirmware();
     requireBootLoader();
+    requireVisibleFiles();
     if (ours.layout().mounts().values().stream().anyMatch(GuestVolume::isLogical)
         && common.hasProgram("lvm")
         && !theirs.hasProgram("lvm")) {
@@ -58,6 +63,35 @@ public record LayoutChange(GuestSystem common, GuestSystem ours, GuestSystem the
     if (isDropped(ours.layout().efiDirectory() + "/EFI/systemd")) {
       throw refusal("no longer has systemd-boot, with which the image boots");
     }
+  }
+
+  /** A merge can add or remove a bind mount, but cannot move the image's files along with it. */
+  private void requireVisibleFiles() throws IOException {
+    List<BindMount> before = common.layout().binds();
+    List<BindMount> our = ours.layout().binds();
+    List<BindMount> their = theirs.layout().binds();
+    for (BindMount bind : our) {
+      if (holdsFiles(bind) && before.contains(bind) && !their.contains(bind)) {
+        throw refusal("no longer binds " + describe(bind) + ", as the image does");
+      }
+    }
+    for (BindMount bind : their) {
+      String target = ours.files().resolve(bind.target());
+      if (holdsFiles(bind)
+          && !before.contains(bind)
+          && !our.contains(bind)
+          && !SystemFiles.isSameBelow(target, common.files(), ours.files(), 0)) {
+        throw refusal("binds " + describe(bind) + ", where the image has changed files");
+      }
+    }
+  }
+
+  private static boolean holdsFiles(BindMount bind) {
+    return !bind.source().equals(bind.target()) && !StateFile.isExcluded(bind.target() + "/");
+  }
+
+  private static String describe(BindMount bind) {
+    return RawText.decode(bind.source() + " to " + bind.target());
   }
 
   private boolean isDropped(String path) throws IOException {

@@ -88,7 +88,7 @@ public record ThreeTrees(
 
   /** The files of another version, which stay readable until this is closed. */
   public SystemFiles files(ImageReference version) throws IOException {
-    return GuestSystem.open(library, open, version, null).files();
+    return GuestSystem.open(library, open, version, ourSystem.layout()).files();
   }
 
   /** The remaining conflicts, ignoring files that were regenerated in {@code result}. */

@@ -138,6 +138,44 @@ class TreeMergeTest {
     assertThat(plan.conflicts()).containsExactly(new PathConflict("/used", Set.of(), null));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/data/opt /opt, data/opt, /opt/file",
+    "/opt /data/opt, opt, /opt/file",
+    "/data/opt /var/lib/app, data/opt, /var/lib/app/file"
+  })
+  void mergesABoundDirectoryOnce(String bind, String stored, String merged) throws Exception {
+    String put = "put " + stored + "/file ";
+    MergePlan plan =
+        merge(
+            "mkdir -p data/opt opt var/lib/app; put etc/fstab '" + bind + " none bind'; " + put + 1,
+            "",
+            put + 2);
+    assertThat(paths(plan.changes())).containsExactly(merged);
+  }
+
+  @Test
+  void mergesIntoADirectoryThatOnlyTheImageHasMovedAndBound() throws Exception {
+    MergePlan plan =
+        merge(
+            "put opt/file 1",
+            "mkdir data; mv opt data; mkdir opt; put etc/fstab '/data/opt /opt none bind'",
+            "put opt/file 2");
+    assertThat(paths(plan.changes())).containsExactly("/opt/file");
+    assertThat(plan.conflicts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, put etc/fstab \"$bind\", binds /data to /opt",
+    "put etc/fstab \"$bind\", rm etc/fstab, no longer binds /data to /opt"
+  })
+  void refusesAChangeOfBindMountsThatWouldHideFiles(String common, String theirs, String reason) {
+    String start = "mkdir data opt; bind='/data /opt none bind'; ";
+    assertThatThrownBy(() -> merge(start + common, "put opt/own 1", theirs))
+        .hasMessageContaining("theirs@1 " + reason);
+  }
+
   @Test
   void recreatesRemovedDirectoriesForNewFiles() throws Exception {
     MergePlan plan = merge("put a/b/old 1", "rm -r a", "put a/b/new 1");

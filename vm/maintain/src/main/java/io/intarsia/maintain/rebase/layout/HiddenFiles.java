@@ -1,0 +1,81 @@
+package io.intarsia.maintain.rebase.layout;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.Fstab;
+import io.intarsia.maintain.agent.FileStatus;
+import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.rebase.files.StateFile;
+import io.intarsia.maintain.system.OpenSystem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The files of an opened system that the guest does not see, because it mounts something over them
+ * that is not available here, such as another disk or a network share.
+ */
+public final class HiddenFiles {
+  private static final int MAX_FILES = 200_000;
+
+  private final OpenSystem system;
+  private final Map<Fstab.Line, SortedMap<String, Stamp>> before = new HashMap<>();
+
+  private record Stamp(long inode, long sizeBytes, FileStatus.Time changed) {}
+
+  /** Must be created before the system is changed. */
+  public HiddenFiles(OpenSystem system) throws IOException {
+    this.system = system;
+    for (Fstab.Line line : system.unavailableMounts()) {
+      before.put(line, below(line));
+    }
+  }
+
+  /** Throws {@link LibraryException} if one was written, since that would have no effect. */
+  public void requireUnchanged() throws IOException {
+    for (Fstab.Line line : system.unavailableMounts()) {
+      SortedMap<String, Stamp> written = below(line);
+      written.entrySet().removeAll(before.getOrDefault(line, new TreeMap<>()).entrySet());
+      if (!written.isEmpty()) {
+        throw new LibraryException(
+            "the guest would not see the new %s, because it mounts %s at %s, which is not available here; the image was not changed. Install this change in the running guest"
+                .formatted(RawText.decode(written.firstKey()), line.device(), line.directory()));
+      }
+    }
+  }
+
+  private SortedMap<String, Stamp> below(Fstab.Line line) throws IOException {
+    ImageFiles files = system.files();
+    SortedMap<String, Stamp> stamps = new TreeMap<>();
+    String top = RawText.encode(line.directory());
+    List<String> paths = new ArrayList<>();
+    if (files.target(top) != null) {
+      paths.add(files.resolve(top));
+    }
+    for (int i = 0; i < paths.size(); i++) {
+      String path = paths.get(i);
+      FileStatus status = matters(path) ? files.status(path) : null;
+      if (status != null && status.isDirectory()) {
+        files.list(path).forEach(entry -> paths.add(path + "/" + entry.name()));
+      } else if (status != null) {
+        stamps.put(path, new Stamp(status.inode(), status.size(), status.changed()));
+      }
+      if (paths.size() > MAX_FILES) {
+        throw new LibraryException(
+            "the image's mount at %s hides more than %d files; remove them with 'intarsia edit'"
+                .formatted(line.directory(), MAX_FILES));
+      }
+    }
+    return stamps;
+  }
+
+  private boolean matters(String path) {
+    return !StateFile.isExcluded(path)
+        && !StateFile.isCache(path)
+        && !system.hasMounted(RawText.decode(path));
+  }
+}
