@@ -87,6 +87,10 @@ public final class StoredSystems implements AutoCloseable {
     return ImageReference.parse(side + "@1");
   }
 
+  public ThreeTrees trees() {
+    return trees;
+  }
+
   public SystemFiles commonFiles() {
     return trees.commonFiles();
   }
@@ -100,10 +104,13 @@ public final class StoredSystems implements AutoCloseable {
   }
 
   public MergePlan merge(boolean prefersTheirs) throws IOException {
+    return merge(new GeneratedFiles(trees), prefersTheirs);
+  }
+
+  public MergePlan merge(GeneratedFiles generated, boolean prefersTheirs) throws IOException {
     PackageFiles packages = PackageManagers.upgrade(trees, null).files();
     MergePlan plan =
-        new GeneratedFiles(trees)
-            .withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
+        generated.withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
     return new TextMerge(trees).resolve(plan);
   }
 

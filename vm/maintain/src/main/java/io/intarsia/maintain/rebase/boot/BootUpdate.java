@@ -52,6 +52,7 @@ public final class BootUpdate {
   public void run(MergePlan plan, boolean hasNewPackages, UpgradeOptions options)
       throws IOException {
     installed = generated.kernels().installed(mounted.files());
+    new MergeApplier(trees.theirFiles()).run(generated.inputs(), mounted.files(), Progress.none());
     generate(
         new GeneratorTasks(
                 trees, generated, plan.paths(), hasNewPackages, start.written(), installed)

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the generated files out of a merge. {@link BootUpdate} brings them up to date once the
@@ -30,6 +31,8 @@ public final class GeneratedFiles {
   private final Kernels kernels;
   private final Set<StateFile> caches = EnumSet.noneOf(StateFile.class);
   private final Set<String> changedByBoth = new HashSet<>();
+
+  private @Nullable PamMerge pam;
 
   public GeneratedFiles(ThreeTrees trees) throws IOException {
     this.trees = trees;
@@ -45,6 +48,16 @@ public final class GeneratedFiles {
     return caches;
   }
 
+  /** Null unless both sides have changed PAM's files, and its tool can combine them. */
+  @Nullable PamMerge pam() {
+    return pam;
+  }
+
+  /** What to write just before the files are generated. */
+  MergePlan inputs() {
+    return new MergePlan(List.of(), pam == null ? List.of() : pam.files(), List.of());
+  }
+
   boolean isChangedByBoth(String path) {
     return changedByBoth.contains(path);
   }
@@ -55,11 +68,22 @@ public final class GeneratedFiles {
     SortedMap<String, Change> changes = new TreeMap<>();
     plan.changes().forEach(change -> changes.put(change.path(), change));
     List<PathConflict> conflicts = new ArrayList<>();
+    if (plan.conflicts().stream().anyMatch(conflict -> isPam(conflict.path()))
+        && trees.willHave(StateFile.PAM.program())) {
+      pam = PamMerge.of(trees);
+    }
+    if (pam != null) {
+      changes.keySet().removeIf(GeneratedFiles::isPam);
+    }
     for (PathConflict conflict : plan.conflicts()) {
       String path = conflict.path();
       StateFile cache = StateFile.generating(path);
       DirectoryEntry their = trees.theirFiles().stored(path);
-      if (cache != null && trees.willHave(cache.program())) {
+      if (cache == StateFile.PAM) {
+        if (pam == null) {
+          conflicts.add(conflict);
+        }
+      } else if (cache != null && trees.willHave(cache.program())) {
         caches.add(cache);
         changes.remove(path);
       } else if (!isGenerated(path)) {
@@ -72,6 +96,10 @@ public final class GeneratedFiles {
       }
     }
     return new MergePlan(removals, List.copyOf(changes.values()), conflicts);
+  }
+
+  private static boolean isPam(String path) {
+    return StateFile.generating(path) == StateFile.PAM;
   }
 
   private boolean isGenerated(String path) throws IOException {

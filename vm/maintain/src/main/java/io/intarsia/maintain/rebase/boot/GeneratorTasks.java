@@ -2,7 +2,9 @@ package io.intarsia.maintain.rebase.boot;
 
 import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.rebase.files.BootFile;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.layout.GuestSystem;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import java.io.IOException;
@@ -34,13 +36,13 @@ record GeneratorTasks(
               + "|firmware|plymouth|systemd/network/[^/]+\\.link)(/.*)?"
               + "|/etc/(crypttab|fstab|(mdadm/)?mdadm\\.conf|lvm/lvm\\.conf|vconsole\\.conf"
               + "|default/keyboard|kernel/cmdline)");
+  private static final Pattern CERTIFICATE = Pattern.compile("/etc/ssl/certs/[^/\\s*?\\[]+\\.pem");
   private static final Pattern MODULES = Pattern.compile("(/usr)?/lib/modules/.*\\.ko(\\.\\w+)?");
   private static final Pattern MENU_INPUTS =
       Pattern.compile("/etc/(default/grub(\\.d/.*)?|grub\\.d/.*)|/boot/vmlinuz-.*");
 
   List<String> list() throws IOException {
-    List<String> tasks = new ArrayList<>();
-    generated.caches().forEach(cache -> tasks.add(cache.command()));
+    List<String> tasks = stateFiles();
     boolean hasNewInitramfs = false;
     for (String release : installed) {
       if (trees.willHave("depmod") && changes(release, this::affectsModuleIndex)) {
@@ -65,6 +67,34 @@ record GeneratorTasks(
       }
     }
     return tasks;
+  }
+
+  private List<String> stateFiles() throws IOException {
+    List<String> tasks = new ArrayList<>();
+    for (StateFile rule : StateFile.values()) {
+      if (generated.caches().contains(rule)
+          || (rule.isOutdatedBy(merged, trees.ourFiles()) && trees.willHave(rule.program()))) {
+        if (rule == StateFile.DEBIAN_CERTIFICATES) {
+          tasks.addAll(distrustRemovedCertificates());
+        }
+        tasks.add(rule.command());
+      }
+    }
+    PamMerge pam = generated.pam();
+    if (pam != null) {
+      tasks.add(pam.task());
+    }
+    return tasks;
+  }
+
+  private List<String> distrustRemovedCertificates() throws IOException {
+    List<String> links = new ArrayList<>();
+    for (String path : merged.stream().filter(CERTIFICATE.asMatchPredicate()).sorted().toList()) {
+      if (trees.theirFiles().find(path) == null) {
+        links.add(RawText.decode(path));
+      }
+    }
+    return links.isEmpty() ? List.of() : List.of("distrust " + String.join(" ", links));
   }
 
   private boolean affectsModuleIndex(String path) {

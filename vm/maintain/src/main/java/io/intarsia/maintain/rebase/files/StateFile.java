@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase.files;
 
+import java.io.IOException;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public enum StateFile {
   TEMPORARY(Kind.EXCLUDED, "/(dev|proc|sys|run|tmp|var/tmp)/.*|.*/lost\\+found(/.*)?"),
   LOGS(Kind.EXCLUDED, "/var/log/.*"),
+  /** Two histories cannot be merged file by file. The next commit records the rebase. */
+  ETCKEEPER(Kind.EXCLUDED, "/etc/\\.((git|bzr|hg)(/.*)?|etckeeper)"),
   PACKAGE_DATABASES(
       Kind.EXCLUDED,
       "/var/lib/dpkg/(?!arch$|statoverride$|alternatives/).*|/var/(lib|cache)/apt/.*"),
@@ -24,6 +28,11 @@ public enum StateFile {
       "/etc/((passwd|group|shadow|gshadow|subuid|subgid)-|lvm/(archive|backup|devices)/.*)"),
 
   CACHES(Kind.CACHE, "/var/cache/.*|.*/__pycache__/.*"),
+  PACKAGE_CACHES(
+      Kind.CACHE,
+      "/var/lib/(command-not-found|swcatalog|app-info|apt-xapian-index|update-notifier"
+          + "|ubuntu-release-upgrader|ubuntu-advantage/(apt-esm|messages))/.*"
+          + "|/var/lib/(PackageKit/transactions\\.db|landscape/landscape-sysinfo\\.cache)"),
   PACKAGE_STATE(Kind.CACHE, "/var/lib/(dpkg/.*|ucf/.*|shells\\.state)"),
   BOOT_STATE(Kind.CACHE, "/(boot|efi)/.*/grubenv"),
 
@@ -44,21 +53,54 @@ public enum StateFile {
 
   DATABASES(Kind.DATABASE, "/var/lib/(postgresql|pgsql|mysql|mariadb|mongo(db)?|ldap)"),
 
-  LIBRARIES("/etc/ld\\.so\\.cache", "ldconfig"),
+  LIBRARIES(
+      "ldconfig",
+      "/etc/ld.so.cache",
+      "/etc/ld\\.so\\.conf(\\.d/.*)?|/(usr|lib\\w*|opt)/.*\\.so(\\.[\\d.]+)?"),
+  /** The hooks maintain other stores, such as Java's, and act only on what the program reports. */
   DEBIAN_CERTIFICATES(
-      "/etc/ssl/certs/(ca-certificates\\.crt|java/cacerts)", "update-ca-certificates"),
-  RPM_CERTIFICATES("/etc/pki/ca-trust/extracted/.*", "update-ca-trust extract"),
-  LOCALES("/usr/lib/locale/locale-archive", "locale-gen"),
-  HARDWARE("/etc/udev/hwdb\\.bin", "systemd-hwdb update"),
-  PACKAGED_HARDWARE("(/usr)?/lib/udev/hwdb\\.bin", "systemd-hwdb --usr update"),
-  JOURNAL_CATALOG("/var/lib/systemd/catalog/database", "journalctl --update-catalog"),
-  MAIL_ALIASES("/etc/aliases\\.db", "newaliases"),
-  MAILCAP("/etc/mailcap", "update-mime"),
-  MIME_TYPES("/usr/share/mime/(?!packages).*", "update-mime-database /usr/share/mime"),
-  INFO_PAGES("/usr/share/info/dir(\\.old)?", "update-info-dir"),
+      "update-ca-certificates --fresh",
+      "/etc/ca-certificates/update.d",
+      "/etc/(ca-certificates\\.conf|ssl/certs/java/cacerts)|/usr/(local/)?share/ca-certificates/.*",
+      "/etc/ssl/certs/(ca-certificates\\.crt|java/cacerts|\\p{XDigit}{8}\\.\\d+)"),
+  RPM_CERTIFICATES(
+      "update-ca-trust extract",
+      "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+      "/(etc/pki/ca-trust/|usr/share/pki/ca-trust-)source/.*",
+      "/etc/pki/ca-trust/extracted/.*"),
+  /** A new profile has no effect until it is enabled, so only a conflict calls for the program. */
+  PAM(
+      "pam-auth-update",
+      "",
+      "",
+      "/etc/pam\\.d/common-(account|auth|password|session(-noninteractive)?)|/var/lib/pam/.*"),
+  LOCALES("locale-gen", "/usr/lib/locale/locale-archive", "/etc/locale\\.gen"),
+  HARDWARE("systemd-hwdb update", "/etc/udev/hwdb.bin", "/(etc|(usr/)?lib)/udev/hwdb\\.d/.*"),
+  PACKAGED_HARDWARE(
+      "systemd-hwdb --usr update",
+      "/usr/lib/udev/hwdb.bin",
+      "/(etc|(usr/)?lib)/udev/hwdb\\.d/.*",
+      "(/usr)?/lib/udev/hwdb\\.bin"),
+  JOURNAL_CATALOG(
+      "journalctl --update-catalog",
+      "/var/lib/systemd/catalog/database",
+      "/usr/(local/)?lib/systemd/catalog/.*"),
+  MAIL_ALIASES("newaliases", "/etc/aliases.db", "/etc/aliases"),
+  MAILCAP("update-mime", "/etc/mailcap", "/etc/mailcap\\.order|/usr/lib/mime/packages/.*"),
+  MIME_TYPES(
+      "update-mime-database /usr/share/mime",
+      "/usr/share/mime/mime.cache",
+      "/usr/share/mime/packages/.*",
+      "/usr/share/mime/(?!packages).*"),
+  INFO_PAGES(
+      "update-info-dir",
+      "/usr/share/info/dir",
+      "/usr/share/info/.*\\.info.*",
+      "/usr/share/info/dir(\\.old)?"),
   SCHEMAS(
-      "/usr/share/glib-2\\.0/schemas/gschemas\\.compiled",
-      "glib-compile-schemas /usr/share/glib-2.0/schemas");
+      "glib-compile-schemas /usr/share/glib-2.0/schemas",
+      "/usr/share/glib-2.0/schemas/gschemas.compiled",
+      "/usr/share/glib-2\\.0/schemas/.*\\.(xml|override)");
 
   private enum Kind {
     EXCLUDED,
@@ -74,18 +116,29 @@ public enum StateFile {
   private final Pattern paths;
   private final String command;
 
+  /** A path that exists if the image uses the program; usually its main output. */
+  private final String witness;
+
+  private final Pattern inputs;
+
   StateFile(Kind kind, String paths) {
-    this(kind, paths, "");
+    this(kind, paths, "", "", "");
   }
 
-  StateFile(String paths, String command) {
-    this(Kind.GENERATED, paths, command);
+  StateFile(String command, String output, String inputs) {
+    this(command, output, inputs, Pattern.quote(output));
   }
 
-  StateFile(Kind kind, String paths, String command) {
+  StateFile(String command, String witness, String inputs, String outputs) {
+    this(Kind.GENERATED, outputs, command, witness, inputs);
+  }
+
+  StateFile(Kind kind, String paths, String command, String witness, String inputs) {
     this.kind = kind;
     this.paths = Pattern.compile(paths, Pattern.DOTALL);
     this.command = command;
+    this.witness = witness;
+    this.inputs = Pattern.compile(inputs, Pattern.DOTALL);
   }
 
   /** Never taken from the base: the system's identity, history and package databases. */
@@ -125,6 +178,17 @@ public enum StateFile {
       }
     }
     return null;
+  }
+
+  /**
+   * Whether a merge of these paths outdates the image's generated files: it brings an input, but
+   * not what the base has generated from it.
+   */
+  public boolean isOutdatedBy(Set<String> merged, SystemFiles image) throws IOException {
+    return !witness.isEmpty()
+        && !merged.contains(witness)
+        && merged.stream().anyMatch(inputs.asMatchPredicate())
+        && image.find(witness) != null;
   }
 
   /** What generates the files in the image. */

@@ -7,6 +7,29 @@ has() {
   command -v "$1" >/dev/null
 }
 
+# update-ca-certificates does not tell its hooks of a link that is already gone.
+distrust() { # LINK...
+  for hook in $(run-parts --test /etc/ca-certificates/update.d); do
+    printf -- '-%s\n' "$@" | "$hook" || return
+  done
+}
+
+# Only recent versions have --disable. With --remove, a profile is no longer listed as seen, and the
+# next run would enable it.
+pam() { # --enable PROFILE... --remove PROFILE...
+  DEBIAN_FRONTEND=noninteractive pam-auth-update --package "$@" || return
+  for word; do
+    case $word in --*) option=$word ;; esac
+    test -e "/usr/share/pam-configs/$word" || continue
+    if test "$option" = --remove; then
+      echo "$word" >>/var/lib/pam/seen
+    elif ! grep -qxF "Module: $word" /var/lib/pam/*; then
+      echo "pam-auth-update could not enable the profile $word beside the others; disable one of them"
+      return 1
+    fi
+  done
+}
+
 initramfs() { # RELEASE FILE
   if has update-initramfs; then
     update-initramfs -c -k "$1"

@@ -1,0 +1,5 @@
+/** Tests of generating files. */
+@NullMarked
+package io.intarsia.maintain.rebase.boot;
+
+import org.jspecify.annotations.NullMarked;
