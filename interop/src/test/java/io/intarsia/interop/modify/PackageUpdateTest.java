@@ -182,6 +182,28 @@ class PackageUpdateTest {
   }
 
   @Test
+  void refusesAKernelThatLacksTheAdditionalModulesOfItsPredecessor() throws IOException {
+    String modules = "usr/lib/modules/6.1.0-%d-amd64/updates/dkms";
+    String build = "mkdir -p " + modules + "; echo >" + modules + "/%s";
+    mirror.publishKernel(1);
+    mirror.publishKernel(2);
+    String kernel = "linux-image-amd64_1 linux-image-6.1.0-1-amd64_1";
+    checkIn("", kernel);
+    Path disk = mirror.disk("gpu", build.formatted(1, 1, "gpu.ko"), kernel);
+    cli.good("checkin", disk, "gpu", "--derived-from", "base");
+    String reason = "6.1.0-2-amd64 lacks modules that 6.1.0-1-amd64 has: gpu";
+
+    assertThatThrownBy(() -> update("gpu", true)).hasMessageContaining(reason);
+    update("base", true);
+    cli.refused(reason, "rebase", "gpu", "--onto", "base");
+
+    mirror.publishWith(build.formatted(3, 3, "gpu.ko.xz"), "driver", "1");
+    mirror.publishWith("mkdir boot; echo >boot/vmlinuz-6.1.0-3-amd64", "kernel", "1");
+    mirror.publish("linux-image-amd64", "3", "Depends: kernel, driver");
+    assertThat(update("gpu", true).version()).isNotNull();
+  }
+
+  @Test
   void failsIfASourceIsUnreachableOrThereIsNone() {
     mirror.publish("app", "1");
     checkIn(

@@ -12,6 +12,7 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NextVersion;
+import io.intarsia.maintain.rebase.boot.AdditionalModules;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.boot.GeneratedFiles;
 import io.intarsia.maintain.rebase.boot.Kernels;
@@ -184,6 +185,7 @@ public final class Rebase {
       try (mounted) {
         requireMounted(trees, plan, mounted);
         HiddenFiles hidden = new HiddenFiles(mounted);
+        AdditionalModules modules = new AdditionalModules(mounted.files());
         HostKeys hostKeys = new HostKeys(mounted.files());
         BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
         upgrade.beforeMerge(mounted);
@@ -196,6 +198,7 @@ public final class Rebase {
           hostKeys.restore(warn);
           boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
           hidden.requireUnchanged();
+          modules.requireInNewKernels(trees);
           mounted.requireBootable();
           mounted.relabel(warn);
         }

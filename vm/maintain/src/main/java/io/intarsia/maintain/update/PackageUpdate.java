@@ -15,6 +15,7 @@ import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.PackageManagers;
+import io.intarsia.maintain.rebase.boot.AdditionalModules;
 import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
@@ -93,6 +94,7 @@ public final class PackageUpdate {
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
         system.notes().forEach(warn);
         HiddenFiles hidden = new HiddenFiles(system);
+        AdditionalModules modules = new AdditionalModules(system.files());
         HostKeys hostKeys = new HostKeys(system.files());
         script = new UpdateScript(directory, functions, warn);
         if (!install(version, script, request, progress)) {
@@ -100,6 +102,7 @@ public final class PackageUpdate {
         }
         hostKeys.restore(warn);
         hidden.requireUnchanged();
+        modules.requireInNewKernels(null);
         system.requireBootable();
         system.relabel(warn);
       } finally {

@@ -23,6 +23,22 @@ public record Kernels(List<String> releases) {
           .filter(name -> name.startsWith("vmlinuz-"))
           .forEach(name -> names.add(name.substring("vmlinuz-".length())));
     }
+    return named(names);
+  }
+
+  /** Those that have any files in an opened system. */
+  static Kernels of(ImageFiles root) throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (String directory : MODULES) {
+      root.list(directory).forEach(entry -> names.add(entry.name()));
+    }
+    root.list("/boot").stream()
+        .filter(entry -> entry.name().startsWith("vmlinuz-"))
+        .forEach(entry -> names.add(entry.name().substring("vmlinuz-".length())));
+    return named(names);
+  }
+
+  private static Kernels named(Set<String> names) {
     return new Kernels(
         names.stream()
             .filter(name -> name.matches("\\d+\\.[\\w.+~-]+"))
