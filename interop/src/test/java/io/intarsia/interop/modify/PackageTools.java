@@ -4,9 +4,9 @@ package io.intarsia.interop.modify;
  * Shell functions with the same names for each package manager.
  *
  * <ul>
- *   <li>{@code define NAME BUILD VERSION [requires|recommends|replaces|stream VALUE...]} describes
- *       a package whose file {@code /opt/NAME} contains BUILD. NAME may be {@code kernelN}, or end
- *       in {@code -foreign} for another architecture.
+ *   <li>{@code define NAME BUILD VERSION [requires|recommends|replaces|stream|post VALUE...]}
+ *       describes a package whose file {@code /opt/NAME} contains BUILD. NAME may be {@code
+ *       kernelN}, or end in {@code -foreign} for another architecture.
  *   <li>{@code build} builds all defined packages.
  *   <li>{@code setup TREE NAME.BUILD...} copies the system and installs packages in it.
  *   <li>{@code hold TREE NAME} holds or excludes a package.
@@ -71,6 +71,7 @@ enum PackageTools {
             recommends) echo "Recommends: $5" ;;
             replaces) echo "Obsoletes: $5" ;;
             stream) echo "ModularityLabel: $1:$5:1:0" ;;
+            post) printf '%s\\n' 'Provides: /bin/sh' "%post -n $name" "$5" ;;
           esac
           printf '%s\\n' "%description -n $name" "%files -n $name" /opt/$1
         } >>$spec.packages

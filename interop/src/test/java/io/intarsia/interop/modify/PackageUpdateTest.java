@@ -247,23 +247,16 @@ class PackageUpdateTest {
 
   @Test
   void updatesWithDnf() throws IOException {
-    Tool.script(directory, PackageTools.RPM.system);
-    Tool.script(
-        directory,
-        PackageTools.RPM.functions
-            + """
-            for each in app held; do define $each OLD 1-1; define $each NEW 2-1; done
-            define kernel1 OLD 1-1; define kernel2 NEW 2-1
-            build
-            setup tree app.OLD held.OLD kernel1.OLD
-            hold tree held
-            mkdir tree/srv tree/etc/yum.repos.d
-            cp packages/*.NEW.rpm tree/srv
-            createrepo_c tree/srv
-            printf '[updates]\\nbaseurl=file:///srv\\nskip_if_unavailable=1\\n' >tree/etc/yum.repos.d/updates.repo
-            """);
-    Path disk = directory.resolve("rpm.raw");
-    cli.good("checkin", Images.ext(disk, "-t ext4", directory.resolve("tree"), "200M"), "base");
+    checkInWithDnf(
+        """
+        for each in app held; do define $each OLD 1-1; define $each NEW 2-1; done
+        define kernel1 OLD 1-1; define kernel2 NEW 2-1
+        build
+        setup tree app.OLD held.OLD kernel1.OLD
+        hold tree held
+        offer /srv packages/*.NEW.rpm
+        repository /srv
+        """);
 
     UpdateResult result = update("base", true);
     assertThat(result.pending()).containsExactly("app 2-1", "kernel 2-1");
@@ -274,6 +267,38 @@ class PackageUpdateTest {
 
     cli.good("edit", "base", "--", "rm", "-r", "srv");
     assertThatThrownBy(() -> update("base", true)).hasMessageContaining("repomd.xml");
+  }
+
+  @Test
+  void aFailedScriptletFailsTheUpdate() {
+    checkInWithDnf(
+        """
+        define app OLD 1-1; define app NEW 2-1 post 'echo cannot convert; exit 1'
+        build
+        setup tree app.OLD
+        offer /srv packages/app.NEW.rpm
+        repository /srv
+        """);
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("cannot convert");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  /** The script builds the system in {@code tree}. */
+  private void checkInWithDnf(String script) {
+    Tool.script(directory, PackageTools.RPM.system);
+    Tool.script(
+        directory,
+        PackageTools.RPM.functions
+            + """
+            offer() { to=tree$1; shift; mkdir -p $to; cp "$@" $to; createrepo_c $to; }
+            repository() {
+              mkdir tree/etc/yum.repos.d
+              printf '%s\\n' '[updates]' "baseurl=file://$1" skip_if_unavailable=1 >tree/etc/yum.repos.d/updates.repo
+            }
+            """
+            + script);
+    Path disk = directory.resolve("rpm.raw");
+    cli.good("checkin", Images.ext(disk, "-t ext4", directory.resolve("tree"), "200M"), "base");
   }
 
   private static String postinst(String command) {

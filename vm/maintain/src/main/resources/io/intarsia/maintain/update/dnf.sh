@@ -1,8 +1,9 @@
 # The functions of update.sh for dnf 4 and 5.
-# shellcheck shell=sh disable=SC2046
+# shellcheck shell=sh disable=SC2046,SC3013
 # shellcheck source=../rebase/rpm/rpm-boot.sh
 . /run/packages/rpm-boot.sh
 program=$(command -v dnf || command -v dnf5)
+test ! "$program" -ef /usr/bin/dnf5 || program=dnf5
 
 # rpm must not set the attributes of these mount points, which are read-only.
 mkdir /run/home
@@ -13,10 +14,26 @@ rpm --eval '
 # The running kernel is the host's.
 run() {
   HOME=/run/home "$program" --assumeyes --setopt=cachedir=/run/cache/dnf \
-    --setopt=system_cachedir=/run/cache/dnf --setopt=logdir=/run/cache/log \
+    --setopt=system_cachedir=/run/cache/dnf --setopt=logdir=/run/cache/log --setopt=log_size=0 \
     --setopt='*.skip_if_unavailable=0' --setopt='*.metadata_expire=-1' --setopt=best=0 \
     --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
     --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 "$@"
+}
+
+# Prints what was logged against a transaction. In the log of dnf 5, the messages of rpm and others
+# start with a bracket.
+problems() {
+  case $program in
+    dnf5) sed -nE 's/^[^ ]+ \[[0-9]+\] (WARNING|ERROR|CRITICAL) ([^[])/\2/p' log/dnf5.log ;;
+    *) sed -nE 's/^[0-9-]+T[^ ]+ ERROR //p' log/dnf.rpm.log ;;
+  esac
+}
+
+# Before rpm 6, dnf exits with status 0 after a failed %post scriptlet, and only logs it. dnf 5 has
+# no separate log for that, so the problems that it also logs during a test do not count.
+transact() {
+  test "$program" != dnf5 || run --setopt=tsflags=test --setopt=keepcache=1 "$@" || return
+  problems >known && run "$@" && ! problems | grep -vxFf known
 }
 
 installed() {
@@ -51,8 +68,8 @@ plan() {
 }
 
 upgrade() {
-  before_scriptlets && run upgrade && superseded >kernels &&
-    { test ! -s kernels || run remove $(cat kernels); } &&
+  before_scriptlets && transact upgrade && superseded >kernels &&
+    { test ! -s kernels || transact remove $(cat kernels); } &&
     after_scriptlets && updates >skipped || return
   sed 's/\([^ ]*\).*/keep \1/' skipped >&3
 }
