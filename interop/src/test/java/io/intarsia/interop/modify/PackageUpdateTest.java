@@ -204,6 +204,22 @@ class PackageUpdateTest {
   }
 
   @Test
+  void aPhasedUpdateWaitsUnlessTheImageAsksForIt() throws IOException {
+    for (String name : List.of("plain", "stopped")) {
+      mirror.publish(name, "1");
+    }
+    mirror.publish("plain", "2");
+    mirror.publish("stopped", "2", "Phased-Update-Percentage: 0");
+    checkIn("", "plain_1 stopped_1");
+    assertThat(update("base", true).keptBack()).isEmpty();
+    assertThat(AptMirror.installed(cli, "base@2")).containsExactly("plain 2", "stopped 1");
+
+    String asks = "echo 'APT::Get::Always-Include-Phased-Updates true;' >>etc/apt/apt.conf";
+    cli.good("checkin", mirror.disk("eager", asks, "stopped_1"), "eager");
+    assertThat(update("eager", false).pending()).containsExactly("stopped 2");
+  }
+
+  @Test
   void failsIfASourceIsUnreachableOrThereIsNone() {
     mirror.publish("app", "1");
     checkIn(
@@ -281,6 +297,29 @@ class PackageUpdateTest {
         """);
     assertThatThrownBy(() -> update("base", true)).hasMessageContaining("cannot convert");
     assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  @Test
+  void amazonLinuxFollowsItsLatestVersionUnlessOneIsChosen() throws IOException {
+    checkInWithDnf(
+        """
+        for each in 1 2 3; do define app V$each $each-1; done
+        build
+        setup tree app.V1
+        printf 'ID="amzn"\\nVERSION_ID="2023"\\n' >tree/etc/os-release
+        offer /srv/chosen packages/app.V2.rpm
+        offer /srv/latest packages/app.V3.rpm
+        repository '/srv/$releasever'
+        """);
+    assertThat(update("base", false).pending()).containsExactly("app 3-1");
+    cli.good(
+        "edit",
+        "base",
+        "--",
+        "sh",
+        "-c",
+        "mkdir -p etc/dnf/vars; echo chosen >etc/dnf/vars/releasever");
+    assertThat(update("base", false).pending()).containsExactly("app 2-1");
   }
 
   /** The script builds the system in {@code tree}. */

@@ -6,6 +6,8 @@
   unattended_settings
   echo 'APT::Install-Recommends "false"; APT::Get::AutomaticRemove "false";'
   echo 'Dpkg::Use-Pty "false";'
+  # apt ignores phasing in a chroot. An image's Always-Include-Phased-Updates takes precedence.
+  echo 'APT::Get::Never-Include-Phased-Updates "true";'
   echo 'Dpkg::Options { "--force-confdef"; "--force-confold"; "--force-unsafe-io"; };'
 } >/run/apt.conf
 
@@ -73,7 +75,13 @@ plan_kernels() {
 kept_back() {
   apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
   sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' candidates | while read -r name old new; do
-    test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan || echo "keep $name"
+    if test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan; then
+      continue
+    elif apt-cache -c /run/apt.conf show "$name=$new" | grep -qE '^Phased-Update-Percentage: [0-9]{1,2}$'; then
+      echo "warn the update of $name waits for the end of its phased rollout"
+    else
+      echo "keep $name"
+    fi
   done
 }
 

@@ -5,16 +5,29 @@
 program=$(command -v dnf || command -v dnf5)
 test ! "$program" -ef /usr/bin/dnf5 || program=dnf5
 
+# The first plugin would keep the packages in the image, and the second needs a running systemd.
+plugins=
+test "$program" != dnf5 || plugins=local,systemd-inhibit
+
 # rpm must not set the attributes of these mount points, which are read-only.
 mkdir /run/home
 test ! -f /root/.rpmmacros || cp /root/.rpmmacros /run/home
 rpm --eval '
 %%_netsharedpath %{?_netsharedpath:%{_netsharedpath}:}/dev:/proc:/sys' >>/run/home/.rpmmacros
 
+# Amazon Linux reads the frozen repository of its installed version, unless the user has chosen one.
+release=
+if grep -qsE '^ID="?amzn"?$' /etc/os-release && test ! -e /etc/dnf/vars/releasever &&
+  test ! -e /etc/yum/vars/releasever; then
+  release=latest
+fi
+
 # The running kernel is the host's.
 run() {
-  HOME=/run/home "$program" --assumeyes --setopt=cachedir=/run/cache/dnf \
-    --setopt=system_cachedir=/run/cache/dnf --setopt=logdir=/run/cache/log --setopt=log_size=0 \
+  HOME=/run/home "$program" --assumeyes ${release:+"--releasever=$release"} \
+    ${plugins:+"--disable-plugin=$plugins"} \
+    --setopt=cachedir=/run/cache/dnf --setopt=system_cachedir=/run/cache/dnf \
+    --setopt=logdir=/run/cache/log --setopt=log_size=0 \
     --setopt='*.skip_if_unavailable=0' --setopt='*.metadata_expire=-1' --setopt=best=0 \
     --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
     --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 "$@"
@@ -40,10 +53,19 @@ installed() {
   rpm -qa | grep -v ^gpg-pubkey- | sort
 }
 
-# Prints NAME VERSION for each update. Plugins may print too.
+# Prints NAME VERSION for each newer version, even if it is locked or excluded. Plugins may print too.
 updates() {
-  run --quiet repoquery --upgrades --latest-limit=1 --queryformat '= %{name} %{evr}\n' "$@" >answer &&
-    sed -n 's/^= //p' answer
+  test "$program" = dnf5 && everywhere='*' || everywhere=all
+  run --quiet --setopt=disable_excludes="$everywhere" repoquery --upgrades \
+    --queryformat '= %{name} %{evr}\n' >answer && sed -n 's/^= //p' answer
+}
+
+# Prints those that an upgrade would install. Only a transaction honors version locks, and dnf fails
+# if one is declined. A transaction without such a version replaces obsolete packages.
+planned() {
+  run --assumeno --setopt=color=never upgrade >table && return
+  sed -nE 's/^ ([^ ]+) +[^ ]+ +(0:)?([0-9][^ ]*-[^ ]+) .*/\1 \3/p' table >rows
+  grep -xFf available rows || grep . rows
 }
 
 # Prints the packages of older kernels, unless they are locked, excluded or needed.
@@ -61,10 +83,11 @@ plan() {
   run makecache || return
   set -- /run/cache/dnf/*/repodata
   test -e "$1" || { echo 'the image has no package sources' && return 1; }
-  updates >allowed && updates --setopt=disable_excludes=all >available && superseded >kernels || return
+  updates >available && planned >allowed && superseded >kernels || return
   sed 's/^/install /' allowed >&3
   sed 's/^/remove /' kernels >&3
-  grep -vxFf allowed available | sed 's/\([^ ]*\).*/keep \1/' >&3
+  sed 's/ .*//' allowed >names
+  sed 's/ .*//' available | grep -vxFf names | sed 's/^/keep /' >&3
 }
 
 upgrade() {
