@@ -390,6 +390,14 @@ class EditTest {
     cli.good("edit", "many-a", "--", "touch", "etc/ready");
     cli.good("checkin", directory.resolve("many-b.raw"), "many-c", "--derived-from", "many-a@1");
     cli.good("checkin", directory.resolve("many-b.raw"), "many-d", "--derived-from", "many-a@2");
+    cli.good(
+        "checkin",
+        directory.resolve("many-b.raw"),
+        "many-backup",
+        "--derived-from",
+        "many-a@1",
+        "--message",
+        "backup of the VM web");
     List<Object> words = List.of("edit", "--derived-from", "many-a", "--message", "all", "--");
     assertThat(outcomes(words, "sh", "-c", "test -e etc/ready || test $PPID = 0"))
         .containsExactly("many-c false", "many-d false");

@@ -389,6 +389,7 @@ class RebaseTest {
     checkIn("system", "many-b", "--derived-from", "many-a");
     Tool.script(directory, "cp -a system broken; printf 'exit 1' > broken/bin/dpkg");
     checkIn("broken", "broken", "--derived-from", "root-1");
+    checkIn("system", "backup", "--derived-from", "root-1", "--message", "backup of the VM web");
     checkIn("updated", "root-1");
     assertThat(outdated()).contains("broken", "many-a", "many-b");
     JsonNode results = rebase(1, "--derived-from", "root-1");

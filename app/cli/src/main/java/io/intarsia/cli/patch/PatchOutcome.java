@@ -36,7 +36,7 @@ public record PatchOutcome(
     FAILED,
     /** It waits for an ancestor. */
     BLOCKED,
-    /** It is locked, or has no release. */
+    /** It is locked or preserved, or has no release. */
     SKIPPED,
     UNSUPPORTED;
 

@@ -48,6 +48,7 @@ public final class PatchRun {
   private final ScanSummary scans = new ScanSummary(List.of());
 
   private List<OutdatedImage> outdated = List.of();
+  private Map<String, String> preserved = Map.of();
 
   public PatchRun(
       LibraryServices library,
@@ -69,6 +70,7 @@ public final class PatchRun {
 
   public List<PatchOutcome> run(List<String> images) throws IOException {
     outdated = library.outdated();
+    preserved = library.releases().preserved();
     for (String image : family.parentsFirst(images)) {
       PatchOutcome outcome = patch(image);
       outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
@@ -115,6 +117,9 @@ public final class PatchRun {
       from = current.reference();
       if (BackupDescription.isBackup(current.message())) {
         return new PatchOutcome(from, null, Result.UNSUPPORTED, "it is a VM backup", null, null);
+      }
+      if (preserved.containsKey(image)) {
+        return new PatchOutcome(from, null, Result.SKIPPED, preserved.get(image), null, null);
       }
       VersionScanner.Result scan = gate.scan(from);
       scans.add(scan);

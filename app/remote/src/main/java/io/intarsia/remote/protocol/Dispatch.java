@@ -182,6 +182,7 @@ public final class Dispatch {
       case EDIT_PARTS -> edits().sendParts(arg(), arg(), booleanArg(), intArg(), arg());
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
       case RELEASE_IMAGES -> result = releases().changeable();
+      case RELEASE_PRESERVED -> result = releases().preserved();
       case RELEASE_BEGIN -> releases().requireRelease(arg());
       case RELEASE_HOLD -> result = releases().holdDefault(arg());
       case RELEASE_RECORD -> releases().record(arg());

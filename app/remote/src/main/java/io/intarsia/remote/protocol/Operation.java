@@ -146,6 +146,7 @@ public enum Operation {
   EDIT_PARTS(EditService.class),
   EDIT_FINISH(EditService.class),
   RELEASE_IMAGES(ReleaseService.class),
+  RELEASE_PRESERVED(ReleaseService.class),
   RELEASE_BEGIN(ReleaseService.class),
   RELEASE_HOLD(ReleaseService.class),
   RELEASE_RECORD(ReleaseService.class),

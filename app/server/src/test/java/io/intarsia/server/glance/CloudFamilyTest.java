@@ -145,6 +145,24 @@ class CloudFamilyTest {
   }
 
   @Test
+  void backupsAreNeverUpdatedAndSnapshotsOnlyIfTheirOwnerAsks() throws IOException {
+    String backup = upload(USER, Map.of("image_type", "backup", "intarsia_patch", "shop"));
+    Map<String, String> inherited =
+        Map.of("image_type", "snapshot", "base_image_ref", base, "intarsia_patch", "ops");
+    String snapshot = upload(USER, inherited);
+    assertThat(cloud.library.releases().changeable()).containsExactlyInAnyOrder("debian", "plain");
+    assertThat(cloud.library.releases().preserved()).containsOnlyKeys(backup, snapshot);
+    checkIn("debian", null, false);
+    assertThat(cloud.library.outdated()).anyMatch(each -> each.image().equals(snapshot));
+
+    set(snapshot, "intarsia_patch", "shop");
+    checkIn(snapshot, "debian@2", false);
+    assertThat(cloud.library.releases().changeable()).contains(snapshot).doesNotContain(backup);
+    set(snapshot, "intarsia_patch", null);
+    assertThat(cloud.library.releases().preserved().get(snapshot)).endsWith("intarsia_patch=shop");
+  }
+
+  @Test
   void anUploadOutlivesItsBase() throws IOException {
     CheckInRequest begun =
         request("late", "debian@1").toBuilder()

@@ -5,6 +5,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the status of versions. Every reference has a version number. */
@@ -36,8 +37,14 @@ public interface ReleaseService {
     }
   }
 
-  /** The images to which the user may add versions, except VM backups. */
+  /** The images to which the user may add versions, except the {@link #preserved} ones. */
   List<String> changeable() throws IOException;
+
+  /**
+   * The readable images that {@code patch} and the commands for many images leave alone, each with
+   * the reason: backups, and OpenStack snapshots whose owner has not asked for updates.
+   */
+  Map<String, String> preserved() throws IOException;
 
   /** Throws unless the user may add a version to an image now, and release it. */
   void requireRelease(String image) throws IOException;

@@ -10,6 +10,8 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.backup.BackupDescription;
+import io.intarsia.library.cloud.CloudCatalog;
+import io.intarsia.library.cloud.PreservedUploads;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NeededBases;
 import io.intarsia.library.history.RemovedVersions;
@@ -25,7 +27,9 @@ import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +38,35 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   @Override
   public List<String> changeable() throws IOException {
     return workspaces.call(workspace ->
-        workspace.read(catalog ->
-            VersionFinder.readable(workspace.readable(catalog), true).stream()
-                .filter(found -> mayAdd(found.image()) && !isBackup(found.version()))
-                .map(found -> found.image().name())
-                .toList()));
+        workspace.read(catalog -> {
+          Map<String, String> preserved = preserved(workspace, catalog);
+          return VersionFinder.readable(workspace.readable(catalog), true).stream()
+              .filter(found -> mayAdd(found.image()))
+              .map(found -> found.image().name())
+              .filter(name -> !preserved.containsKey(name))
+              .toList();
+        }));
+  }
+
+  @Override
+  public Map<String, String> preserved() throws IOException {
+    return workspaces.call(workspace -> workspace.read(catalog -> preserved(workspace, catalog)));
+  }
+
+  private static Map<String, String> preserved(Workspace workspace, Catalog catalog)
+      throws IOException {
+    Map<String, String> reasons = new TreeMap<>();
+    CloudCatalog cloud = workspace.cloud(catalog);
+    for (VersionFinder.Found found : VersionFinder.readable(workspace.readable(catalog), true)) {
+      String reason =
+          isBackup(found.version())
+              ? "it is a VM backup"
+              : PreservedUploads.reason(cloud, found.image(), found.number());
+      if (reason != null) {
+        reasons.put(found.image().name(), reason);
+      }
+    }
+    return reasons;
   }
 
   private boolean mayAdd(Image image) {

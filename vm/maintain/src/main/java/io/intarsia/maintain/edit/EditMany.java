@@ -1,6 +1,6 @@
 package io.intarsia.maintain.edit;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -20,7 +22,8 @@ import java.util.function.Predicate;
  *
  * @param mayResume whether a version may count as the result of an earlier attempt
  */
-public record EditMany(Library library, EditImage edit, Predicate<VersionSummary> mayResume) {
+public record EditMany(
+    LibraryServices library, EditImage edit, Predicate<VersionSummary> mayResume) {
   @FunctionalInterface
   public interface Listener {
     void edited(EditOutcome outcome) throws IOException;
@@ -43,6 +46,22 @@ public record EditMany(Library library, EditImage edit, Predicate<VersionSummary
       }
     }
     return images;
+  }
+
+  /** Leaves out backups and the like, with a note for each. */
+  public List<ImageReference> withoutPreserved(List<ImageReference> images, Consumer<String> notes)
+      throws IOException {
+    Map<String, String> preserved = library.releases().preserved();
+    List<ImageReference> rest = new ArrayList<>();
+    for (ImageReference image : images) {
+      String reason = preserved.get(image.name());
+      if (reason == null) {
+        rest.add(image);
+      } else {
+        notes.accept(image.name() + " was skipped: " + reason);
+      }
+    }
+    return rest;
   }
 
   private static void collect(

@@ -47,8 +47,9 @@ public final class DerivedImages {
       String base, RebaseRequest request, Progress progress, IoConsumer<Outcome> visitor)
       throws IOException {
     library.image(base); // a mistyped or hidden name must not pass as up to date
+    Map<String, String> preserved = library.releases().preserved();
     while (true) {
-      Map<String, OutdatedImage> outdated = outdated(base);
+      Map<String, OutdatedImage> outdated = outdated(base, preserved, progress);
       OutdatedImage next = null;
       for (OutdatedImage each : outdated.values()) {
         if (!tried.contains(each.image()) && waitsFor(each, outdated) == null) {
@@ -118,13 +119,19 @@ public final class DerivedImages {
   /**
    * The images that are outdated relative to the base, or to an image between them and the base.
    */
-  private Map<String, OutdatedImage> outdated(String base) throws IOException {
+  private Map<String, OutdatedImage> outdated(
+      String base, Map<String, String> preserved, Progress progress) throws IOException {
     Map<String, OutdatedImage> found = new LinkedHashMap<>();
     for (OutdatedImage each : library.outdated()) {
       List<String> ancestors = ancestors(each);
       int nearest = ancestors.indexOf(ImageReference.parse(each.base()).name());
-      if (nearest >= 0 && nearest <= ancestors.indexOf(base)) {
+      if (nearest < 0 || nearest > ancestors.indexOf(base)) {
+        continue;
+      }
+      if (!preserved.containsKey(each.image())) {
         found.put(each.image(), each);
+      } else if (tried.add(each.image())) {
+        progress.note(each.image() + " was skipped: " + preserved.get(each.image()));
       }
     }
     Map<String, OutdatedImage> all = Map.copyOf(found);

@@ -92,7 +92,10 @@ public final class EditCommand extends DiskServingCommand {
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
   private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
-  private final Argument<Boolean> all = flag("--all", "Edit all images.");
+  private final Argument<Boolean> all =
+      flag(
+          "--all",
+          "Edit all images, except backups, and OpenStack snapshots whose owner has not asked for updates.");
   private final Argument<ImageReference> derivedFrom =
       versionOption(
           "--derived-from", "Edit all images that are derived from NAME, directly or indirectly.");
@@ -283,7 +286,8 @@ public final class EditCommand extends DiskServingCommand {
     ImageReference base = derivedFrom.orNull();
     List<ImageReference> images = references();
     if (selectsByOption()) {
-      images = base == null ? edit.all() : edit.derivedFrom(base);
+      images =
+          edit.withoutPreserved(base == null ? edit.all() : edit.derivedFrom(base), program::note);
     }
     if (images.isEmpty()) {
       program.note("no matching images");

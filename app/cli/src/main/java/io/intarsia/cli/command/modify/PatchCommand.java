@@ -38,7 +38,9 @@ public final class PatchCommand extends DiskServingCommand {
           Converters::name,
           "Patch BASE and all images that are derived from it, as far as you may change them.");
   private final Argument<Boolean> all =
-      flag("--all", "Patch all images that you may change, except VM backups.");
+      flag(
+          "--all",
+          "Patch all images that you may change, except backups, and OpenStack snapshots whose owner has not asked for updates.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show which images have updates, without changing anything.");
   private final Argument<Boolean> keepDefault =
