@@ -222,7 +222,7 @@ for front_end; do
   for scriptlet in pre post posttrans; do
     derive $scriptlet "touch /etc/break-$scriptlet"
     rebase 1 "$image" --onto $base
-    says 'could not install'
+    says 'could not install\|the update of .* failed'
     is "a failed %$scriptlet creates no version" no "$(i show "$image@2" 2>/dev/null && echo yes || echo no)"
   done
 

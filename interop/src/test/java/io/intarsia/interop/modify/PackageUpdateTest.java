@@ -238,7 +238,7 @@ class PackageUpdateTest {
     checkIn("mkfifo never", "app_1");
     mirror.publishWith(postinst("echo no licence; exit 1"), "app", "2");
     assertThatThrownBy(() -> update("base", true))
-        .hasMessageContainingAll("could not install the updates", "no licence");
+        .hasMessageStartingWith("the update of app failed: no licence;");
 
     mirror.publishWith(postinst("cat /never"), "app", "3");
     timeout = Duration.ofSeconds(2);
@@ -295,7 +295,8 @@ class PackageUpdateTest {
         offer /srv packages/app.NEW.rpm
         repository /srv
         """);
-    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("cannot convert");
+    assertThatThrownBy(() -> update("base", true))
+        .hasMessageStartingWith("the update of app failed: cannot convert;");
     assertThat(cli.json("versions", "base")).hasSize(1);
   }
 

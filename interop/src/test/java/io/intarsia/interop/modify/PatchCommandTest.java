@@ -107,6 +107,34 @@ class PatchCommandTest {
   }
 
   @Test
+  void theReasonNamesThePackageTheCauseAndTheRemedy() {
+    String fails =
+        "printf '#!/bin/sh\\necho no licence; exit 1' >DEBIAN/postinst; chmod +x DEBIAN/postinst";
+    mirror.publish("agent", "1");
+    mirror.publishWith(fails, "agent", "2");
+    for (int i = 1; i <= 4; i++) { // their errors follow the real one
+      mirror.publish("plugin" + i, "1");
+      mirror.publish("plugin" + i, "2", "Depends: agent (= 2)");
+    }
+    cli.good(
+        "checkin",
+        mirror.disk("app", "", "agent_1 plugin1_1 plugin2_1 plugin3_1 plugin4_1"),
+        "app");
+    assertThat(patch(1, "app --no-boot", "failed").at("/0/reason").asString())
+        .isEqualTo(
+            "the update of agent failed: no licence; to leave it out, run 'intarsia edit app --test-boot --chroot -- apt-mark hold agent'");
+
+    mirror.publish("big", "1");
+    mirror.publishWith("yes | head -c 20M >opt/data", "big", "2");
+    String fills = "yes | head -c $((42 - $(du -sm . | cut -f1)))M >filler";
+    cli.good("checkin", mirror.disk("base", "", "big_1"), "base");
+    cli.good("checkin", mirror.disk("web", fills, "big_1"), "web", "--derived-from", "base");
+    assertThat(patch(1, "base web --no-boot", "released", "failed").at("/1/reason").asString())
+        .isEqualTo(
+            "the update of big failed: the image's file system / is full; make room with 'intarsia edit web --grow +1G'");
+  }
+
+  @Test
   void aDistributionWithoutAFeedIsReleasedWithAWarning() {
     mirror.publish("app", "1");
     mirror.publish("app", "2");

@@ -396,7 +396,7 @@ class RebaseTest {
     assertThat(results.valueStream().map(each -> each.get("rebased").asString()))
         .containsExactly("broken@1", "many-a@1", "many-b@1");
     assertThat(results.get(0).get("problem").asString())
-        .contains("conflict with those of its base image");
+        .contains("apt could not install the base image's packages");
     assertThat(results.get(2).get("onto").asString()).isEqualTo("many-a@2");
     assertThat(text("many-b:/usr/bin/tool")).isEqualTo("tool 2.0");
     assertThat(outdated()).contains("broken").doesNotContain("many-a", "many-b");

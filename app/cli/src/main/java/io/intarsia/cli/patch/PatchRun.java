@@ -16,6 +16,7 @@ import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -155,6 +156,9 @@ public final class PatchRun {
     lines.stream().skip(1).forEach(line -> notes.accept(image + ": " + line));
     if (lines.size() < 2) {
       return message;
+    }
+    if (error instanceof PackageFailure.ExplainedException) {
+      return lines.getFirst();
     }
     return lines.getFirst().replaceFirst(":?$", ": ")
         + lines.getLast().strip()

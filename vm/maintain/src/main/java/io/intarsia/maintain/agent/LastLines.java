@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The end of a program's messages, for an error message. Thread-safe. */
 public final class LastLines extends OutputStream {
-  private static final int KEPT_BYTES = 16 << 10;
+  private static final int KEPT_BYTES = 1 << 20;
   private static final int SHOWN_LINES = 15;
 
   private final StringBuilder raw = new StringBuilder();

@@ -3,6 +3,7 @@ package io.intarsia.maintain.system;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.agent.CapturedStreams;
+import io.intarsia.maintain.agent.LastLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ public final class ScriptDirectory implements AutoCloseable {
   private final Duration timeout;
   private final Path path;
   private String output = "";
+  private LastLines errors = new LastLines();
 
   /** The timeout applies to each script. */
   public ScriptDirectory(OpenSystem system, Duration timeout) throws IOException {
@@ -63,18 +65,20 @@ public final class ScriptDirectory implements AutoCloseable {
     return status;
   }
 
-  /** Runs a script silently. If it fails, throws the message and the end of its standard error. */
-  public void require(String script, List<String> arguments, String failure) throws IOException {
+  /** Returns the exit status, and leaves the script's standard error to {@link #errors}. */
+  public int runSilently(String script, List<String> arguments) throws IOException {
     CapturedStreams streams = CapturedStreams.silent();
-    int status;
+    errors = streams.lastErrors();
     try {
-      status = run(script, arguments, streams);
+      return run(script, arguments, streams);
     } catch (LibraryException e) {
-      throw new LibraryException(e.getMessage() + streams.lastErrors().indented(), e);
+      throw new LibraryException(e.getMessage() + errors.indented(), e);
     }
-    if (status != 0) {
-      throw new LibraryException(failure + streams.lastErrors().indented());
-    }
+  }
+
+  /** The standard error of the latest silent script. */
+  public LastLines errors() {
+    return errors;
   }
 
   /** The standard output of the latest script. */

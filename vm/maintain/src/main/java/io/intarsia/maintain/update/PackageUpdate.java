@@ -17,6 +17,7 @@ import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.PackageManagers;
 import io.intarsia.maintain.rebase.boot.AdditionalModules;
 import io.intarsia.maintain.rebase.layout.HiddenFiles;
+import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
@@ -48,15 +49,15 @@ public final class PackageUpdate {
   /** Why a version cannot be updated. It is not mounted. */
   public Optional<String> unsupported(ImageReference version) throws IOException {
     try {
-      functions(version);
+      manager(version);
       return Optional.empty();
     } catch (UnsupportedException e) {
       return Optional.ofNullable(e.getMessage());
     }
   }
 
-  /** The name of the script for a version's package manager. */
-  private String functions(ImageReference version) throws IOException {
+  /** Returns apt, dnf or dnf5. */
+  private String manager(ImageReference version) throws IOException {
     try (OpenTrees trees = library.openTrees()) {
       SystemChoice choice = VersionSystems.of(trees.version(version));
       String doubt = choice.whyUncertain();
@@ -67,11 +68,11 @@ public final class PackageUpdate {
       if (root.directory() != null && !root.named().fileSystem().type().equals("btrfs")) {
         throw new UnsupportedException("the system is in a subdirectory, as with OSTree");
       }
-      return switch (PackageManagers.of(library, trees, version)) {
-        case "apt" -> "apt.sh";
-        case "dnf", "dnf5" -> "dnf.sh";
-        case null, default -> throw new UnsupportedException("the system has neither apt nor dnf");
-      };
+      String manager = PackageManagers.of(library, trees, version);
+      if (manager == null || !manager.matches("apt|dnf5?")) {
+        throw new UnsupportedException("the system has neither apt nor dnf");
+      }
+      return manager;
     }
   }
 
@@ -79,12 +80,12 @@ public final class PackageUpdate {
    * Adds the updated system as the next version of its image.
    *
    * @throws LibraryException if a repository or the package manager fails. The first line of the
-   *     message is the reason, and any others are the end of the package manager's output
+   *     message is the reason, and any others are from the package manager's output
    */
   public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
       throws IOException {
     NextVersion next = NextVersion.begin(library, images, library.show(version).summary().image());
-    String functions = functions(version);
+    String manager = manager(version);
     Consumer<String> warn = note -> progress.note(version + ": " + note);
     try (TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
       BootGuard guard = BootGuard.of(images, live);
@@ -96,7 +97,9 @@ public final class PackageUpdate {
         HiddenFiles hidden = new HiddenFiles(system);
         AdditionalModules modules = new AdditionalModules(system.files());
         HostKeys hostKeys = new HostKeys(system.files());
-        script = new UpdateScript(directory, functions, warn);
+        script =
+            new UpdateScript(
+                directory, new PackageFailure(next.image(), manager, system::hasMounted), warn);
         if (!install(version, script, request, progress)) {
           return new UpdateResult(script.pending(), script.keptBack(), null);
         }

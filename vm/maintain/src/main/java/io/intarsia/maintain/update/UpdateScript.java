@@ -2,6 +2,7 @@ package io.intarsia.maintain.update;
 
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.dpkg.DpkgUpgrade;
+import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.rebase.rpm.RpmUpgrade;
 import io.intarsia.maintain.system.ScriptDirectory;
 import java.io.IOException;
@@ -16,15 +17,16 @@ final class UpdateScript {
 
   private final ScriptDirectory directory;
   private final String functions;
+  private final PackageFailure failure;
   private final Consumer<String> warnings;
   private final Set<String> pending = new TreeSet<>();
   private final Set<String> keptBack = new TreeSet<>();
 
-  /** The script {@code functions} is the one for the image's package manager. */
-  UpdateScript(ScriptDirectory directory, String functions, Consumer<String> warnings)
+  UpdateScript(ScriptDirectory directory, PackageFailure failure, Consumer<String> warnings)
       throws IOException {
     this.directory = directory;
-    this.functions = functions;
+    this.functions = failure.manager().equals("apt") ? "apt.sh" : "dnf.sh";
+    this.failure = failure;
     this.warnings = warnings;
     directory.add(UpdateScript.class, SCRIPT);
     directory.add(UpdateScript.class, functions);
@@ -49,8 +51,10 @@ final class UpdateScript {
     return List.copyOf(keptBack);
   }
 
-  private void run(String task, String failure) throws IOException {
-    directory.require(SCRIPT, List.of(functions, task), failure);
+  private void run(String task, String summary) throws IOException {
+    if (directory.runSilently(SCRIPT, List.of(functions, task)) != 0) {
+      throw failure.explain(summary, directory.errors());
+    }
     directory.output().lines().forEach(this::read);
   }
 

@@ -12,6 +12,7 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageChange.Kind;
 import io.intarsia.maintain.rebase.packages.PackageDirectory;
+import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.rebase.packages.PackageMerges;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class DpkgUpgrade implements PackageUpgrade {
   private static final int STATUS_UNWANTED_REMOVALS = 3;
   private static final int STATUS_NO_LISTS = 4;
+  private static final int STATUS_CONFLICT = 5;
 
   /** A line of apt's plan: what it does, the package, its old version, and the new one. */
   private static final Pattern STEP =
@@ -88,7 +90,8 @@ public final class DpkgUpgrade implements PackageUpgrade {
       progress.begin("repacking the base image's packages", -1);
       prepare(directory, merged, options);
       progress.end();
-      return upgrade(directory, progress);
+      return upgrade(
+          directory, new PackageFailure(trees.ours().name(), "apt", mounted::hasMounted), progress);
     }
   }
 
@@ -122,21 +125,21 @@ public final class DpkgUpgrade implements PackageUpgrade {
         .anyMatch(written::contains);
   }
 
-  private List<PackageChange> upgrade(PackageDirectory directory, Progress progress)
-      throws IOException {
+  private List<PackageChange> upgrade(
+      PackageDirectory directory, PackageFailure failure, Progress progress) throws IOException {
     int status = directory.run("apt.sh", choice.added(), progress);
     List<PackageChange> plan = plan(directory.output());
     if (status == STATUS_UNWANTED_REMOVALS) {
       throw unwantedRemovals(plan);
     }
-    if (status == STATUS_NO_LISTS) {
-      throw new LibraryException(
-          "apt could not fetch the package lists (see its output above); the image was not changed");
-    }
     if (status != 0) {
-      throw new LibraryException(
-          "the image's packages conflict with those of its base image (see the apt output"
-              + " above); the image was not changed");
+      String summary =
+          switch (status) {
+            case STATUS_NO_LISTS -> "apt could not fetch the package lists";
+            case STATUS_CONFLICT -> "the image's packages conflict with those of its base image";
+            default -> "apt could not install the base image's packages";
+          };
+      throw failure.explain(summary, directory.errors());
     }
     return plan;
   }

@@ -2,6 +2,7 @@ package io.intarsia.maintain.rebase.packages;
 
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.maintain.agent.LastLines;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
@@ -52,7 +53,8 @@ public final class PackageDirectory implements AutoCloseable {
 
   /**
    * Runs a script from the resources inside the image, and returns its exit status. Its arguments
-   * are {@code plan} or {@code upgrade}, {@code online} or {@code offline}, and the given ones.
+   * are {@code plan} or {@code upgrade}, {@code online} or {@code offline}, and the given ones. Its
+   * standard error goes to {@link #errors}.
    */
   public int run(String script, List<String> arguments, Progress progress) throws IOException {
     List<String> all = new ArrayList<>();
@@ -60,7 +62,8 @@ public final class PackageDirectory implements AutoCloseable {
     all.add(options.online() ? "online" : "offline");
     all.addAll(arguments);
     progress.begin(options.dryRun() ? "planning the upgrade" : "upgrading packages", -1);
-    int status = run(script, all);
+    add(script);
+    int status = scripts.runSilently(script, all);
     progress.end();
     return status;
   }
@@ -69,6 +72,10 @@ public final class PackageDirectory implements AutoCloseable {
   public int run(String script, List<String> arguments) throws IOException {
     add(script);
     return scripts.run(script, arguments);
+  }
+
+  public LastLines errors() {
+    return scripts.errors();
   }
 
   /** The standard output of the script. */

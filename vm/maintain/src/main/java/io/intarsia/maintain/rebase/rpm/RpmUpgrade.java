@@ -9,6 +9,7 @@ import io.intarsia.maintain.rebase.merge.PackageFiles;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageDirectory;
+import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.rebase.packages.PackageMerges;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
@@ -27,6 +28,7 @@ public final class RpmUpgrade implements PackageUpgrade {
       List.of(
           "restore.sh", "rpm-boot.sh", "dnf-transaction.py", "yum-transaction.py", "zypper-rpm.sh");
 
+  private final String image;
   private final RpmChoice choice;
   private final RpmFiles files;
   private final RpmFrontEnd frontEnd;
@@ -44,6 +46,7 @@ public final class RpmUpgrade implements PackageUpgrade {
       throw new LibraryException(
           trees.theirs() + " has no RPM database, so its packages cannot be merged");
     }
+    this.image = trees.ours().name();
     this.choice = new RpmChoice(common, ours, theirs, preference);
     this.files = new RpmFiles(choice);
     this.frontEnd = frontEnd;
@@ -74,9 +77,8 @@ public final class RpmUpgrade implements PackageUpgrade {
       String program = frontEnd.name().toLowerCase(Locale.ROOT);
       List<String> arguments = List.of(program, excludesDocumentation() ? "nodocs" : "docs");
       if (directory.run("rpm.sh", arguments, progress) != 0) {
-        throw new LibraryException(
-            program
-                + " could not install the base image's packages (see its output above); the image was not changed");
+        throw new PackageFailure(image, program, mounted::hasMounted)
+            .explain(program + " could not install the base image's packages", directory.errors());
       }
       List<PackageChange> changes = changes(directory.output(), options);
       if (!options.dryRun()) {

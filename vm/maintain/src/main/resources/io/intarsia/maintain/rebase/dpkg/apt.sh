@@ -14,7 +14,8 @@
 # /run/packages/defaults            sed script that edits dpkg's status file
 # /run/packages/unused              packages that may be removed if nothing depends on them
 # /run/packages/kept                packages that must not be removed
-# Exit status: 3 if a kept package would be removed, 4 if a source failed, 1 for other failures
+# Exit status: 3 if a kept package would be removed, 4 if a source failed, 5 if apt finds no plan,
+# 1 for other failures
 task=$1
 network=$2
 shift 2
@@ -142,7 +143,7 @@ prepare() {
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
-    { { plan $(allowed "$@") && pin_unneeded && pin_recommended; } || ! cat /run/plan; }
+    { { plan $(allowed "$@") && pin_unneeded && pin_recommended; } || { unsolvable=yes && ! cat /run/plan; }; }
 }
 
 # Each kernel is another package, so their remains would pile up in dpkg's database.
@@ -163,8 +164,9 @@ upgrade() {
 
 try() {
   "$@" >$log 2>&1 </dev/null || {
-    tail -n 30 $log >&2
+    cat $log >&2
     test "${refreshed-0}" = 0 || exit 4
+    test -z "${unsolvable-}" || exit 5
     exit 1
   }
 }

@@ -267,7 +267,7 @@ upgrade() {
 installations
 echo
 { before_scriptlets && upgrade && after_scriptlets; } >$log 2>&1 </dev/null || {
-  tail -n 30 $log >&2
+  cat $log >&2
   exit 1
 }
 installations
