@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Updates small systems with their real package manager. */
 @Tag("root")
@@ -244,6 +246,54 @@ class PackageUpdateTest {
     timeout = Duration.ofSeconds(2);
     assertThatThrownBy(() -> update("base", true)).hasMessageContaining("within 2 seconds");
     assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/dev/disk/by-id/scsi-0QEMU-part15, /dev/disk/by-id/scsi-0QEMU-part15",
+    "'', /dev/disk/by-uuid/1234-ABCD"
+  })
+  void aUefiLoaderFindsItsPartitionAndRecordsNoneOfTheHost(String before, String after)
+      throws IOException {
+    // Like Ubuntu's, it needs the recorded device to be that of /boot/efi, or else records that.
+    Path postinst =
+        Files.writeString(
+            directory.resolve("postinst"),
+            """
+            #!/bin/sh -e
+            mounted=$(sed -n 's, /boot/efi .*,,p' /proc/mounts)
+            sed -i "s,^Value: \\$,Value: $mounted," /var/cache/debconf/config.dat
+            test "$(sed -n 's/^Value: //p' /var/cache/debconf/config.dat)" -ef "$mounted"
+            """);
+    mirror.publish("loader", "1");
+    mirror.publishWith("install " + postinst + " DEBIAN", "loader", "2");
+    String answer = "Name: grub-efi/install_devices\nValue: %s\nOwners: loader\n";
+    Path root =
+        mirror.disk(
+            "root",
+            """
+            mkdir boot/efi var/cache/debconf
+            echo 'UUID=1234-ABCD /boot/efi vfat defaults 0 0' >etc/fstab
+            printf '%s' >var/cache/debconf/config.dat
+            """
+                .formatted(answer.formatted(before)),
+            "loader_1");
+    Tool.script(
+        directory,
+        """
+        PATH=$PATH:/usr/sbin
+        truncate -s 80M disk
+        printf 'label: gpt\\nstart=1M, size=8M, type=U\\nstart=9M, size=64M\\n' | sfdisk -q disk
+        mkfs.vfat -C -i 1234ABCD efi 8192
+        dd if=efi of=disk bs=1M seek=1 conv=notrunc,sparse
+        dd if=%s of=disk bs=1M seek=9 conv=notrunc,sparse
+        """
+            .formatted(root));
+    cli.good("checkin", directory.resolve("disk"), "base");
+
+    update("base", true);
+    assertThat(text("cat", "base@2:/var/cache/debconf/config.dat"))
+        .isEqualTo(answer.formatted(after));
   }
 
   @Test

@@ -98,12 +98,14 @@ final class Chroot {
       String scripts)
       throws IOException {
     MachineId machine = new MachineId(files);
+    GrubAnswers grub = new GrubAnswers(files);
     FileStatus.Time kernels = BootCheck.kernelsModified(files);
     int status = execute(new Program(command, environment(variables), streams, timeout), scripts);
     if (status == 0 && BootCheck.isOutdated(files, kernels)) {
       succeeds(List.of("/usr/sbin/update-grub"));
     }
     machine.restore();
+    GuestDevices.correctEfiAnswer(backend, mounts, grub);
     if (NOT_RUN.contains(status)) {
       requireCompatibleArchitecture();
     }

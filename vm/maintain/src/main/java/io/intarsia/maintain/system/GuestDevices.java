@@ -1,42 +1,36 @@
 package io.intarsia.maintain.system;
 
-import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.disk.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The block devices that an image's programs see, and the names that the guest has for them. */
 final class GuestDevices {
-  private static final String DEBCONF = "/var/cache/debconf/config.dat";
-  private static final int MAX_BYTES = 16 << 20;
   private static final Pattern ID = Pattern.compile("[0-9A-Fa-f-]+");
-  private static final Pattern ANSWER =
-      Pattern.compile("(?m)^Name: grub-pc/install_devices\n(?:[^\n]+\n){0,20}?Value: (.*)$");
-  private static final Pattern DISK =
-      Pattern.compile("/dev/((?:disk/by-[a-z]+/)?[A-Za-z0-9][A-Za-z0-9_.:+@=-]*)");
-  private static final Pattern PARTITION = Pattern.compile(".*(-part|[hsv]d[a-z]{1,2}|\\dp)\\d+");
 
   private GuestDevices() {}
 
   /** For each device, its name and its aliases below {@code /dev}. */
   static List<String> describe(Backend backend, SystemMounts mounts) throws IOException {
     List<String> lines = new ArrayList<>();
+    GrubAnswers grub = new GrubAnswers(mounts.files());
     String disk = backend.diskDevice();
     if (disk != null) {
-      lines.add(disk + " " + String.join(" ", grubDisks(mounts.files())));
+      lines.add(disk + " " + String.join(" ", grub.disks()));
     }
     for (Part part : parts(mounts)) {
       lines.add(
           backend.device(part)
               + alias("uuid", part.fileSystem().uuid())
-              + alias("partuuid", part.details().uuid()));
+              + alias("partuuid", part.details().uuid())
+              + (part.equals(efiPartition(mounts))
+                  ? " " + String.join(" ", grub.efiPartitions())
+                  : ""));
     }
     return lines;
   }
@@ -64,15 +58,30 @@ final class GuestDevices {
     return id != null && ID.matcher(id).matches() ? " disk/by-" + kind + "/" + id : "";
   }
 
-  /** The guest's names for the disk that Debian's {@code grub-pc} installs its boot code on. */
-  private static List<String> grubDisks(ImageFiles files) throws IOException {
-    Matcher answer = ANSWER.matcher(Objects.requireNonNullElse(files.read(DEBCONF, MAX_BYTES), ""));
-    return !answer.find()
-        ? List.of()
-        : Stream.of(answer.group(1).split("[, ]+", -1))
-            .map(DISK::matcher)
-            .filter(name -> name.matches() && !PARTITION.matcher(name.group(1)).matches())
-            .map(name -> name.group(1))
-            .toList();
+  private static @Nullable Part efiPartition(SystemMounts mounts) {
+    for (SystemMounts.Mounted each : mounts.list()) {
+      if (each.directory().equals("/boot/efi")) {
+        return each.part();
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Without an answer, Ubuntu's GRUB records the device of {@code /boot/efi}. The guest has another
+   * name for it, so this records its UUID instead.
+   */
+  static void correctEfiAnswer(Backend backend, SystemMounts mounts, GrubAnswers before)
+      throws IOException {
+    Part efi = efiPartition(mounts);
+    String alias = efi == null ? "" : alias("uuid", efi.fileSystem().uuid()).strip();
+    if (efi == null || alias.isEmpty()) {
+      return;
+    }
+    List<String> own = List.of(backend.device(efi));
+    GrubAnswers after = new GrubAnswers(mounts.files());
+    if (after.efiPartitions().equals(own) && !before.efiPartitions().equals(own)) {
+      after.replaceEfiPartitions(alias);
+    }
   }
 }
