@@ -94,7 +94,8 @@ public final class Advisories implements Closeable {
 
   private void download(String feed) throws IOException {
     Map<String, String> environment = program.streams().environment();
-    WebAddress address = AdvisoryMirror.of(environment).child(feed + "/all.zip");
+    WebAddress directory = AdvisoryMirror.of(environment).child(feed);
+    WebAddress address = DownloadCache.archiveOf(directory);
     DownloadCache cache =
         new DownloadCache(
             new WebClient(environment, program::note),
@@ -102,7 +103,7 @@ public final class Advisories implements Closeable {
             Path.of(environment.getOrDefault("TMPDIR", "/tmp")),
             program.progress());
     try {
-      cache.read(address, file -> readDownloaded(feed, address, file));
+      cache.read(directory, file -> readDownloaded(feed, address, file));
     } catch (LibraryException e) {
       throw new LibraryException(e.getMessage() + "; to scan offline, use --advisories DIR", e);
     }

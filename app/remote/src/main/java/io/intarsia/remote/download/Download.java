@@ -1,5 +1,6 @@
 package io.intarsia.remote.download;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -58,6 +59,7 @@ final class Download {
 
   private State state = State.NONE;
   private String checksum = "";
+  private IoAction beforeReplacing = () -> {};
 
   /** The server that sent the latest bytes, if a redirect led there. */
   private @Nullable WebAddress mirror;
@@ -151,8 +153,13 @@ final class Download {
     }
   }
 
-  /** Downloads the file, unless the server confirms that an earlier run left a current copy. */
-  void update() throws IOException {
+  /**
+   * Downloads the file, unless the server confirms that an earlier run left a current copy.
+   *
+   * @param beforeReplacing runs before that copy is deleted
+   */
+  void update(IoAction beforeReplacing) throws IOException {
+    this.beforeReplacing = beforeReplacing;
     State saved = State.read(stateFile);
     boolean isComplete = !saved.validator.isEmpty() && size() > 0 && size() == saved.length;
     run(null, revision -> isComplete && starts == 0 && revision.equals(saved.revision));
@@ -186,6 +193,7 @@ final class Download {
       if (isUnwanted.test(revision)) {
         return false;
       }
+      beforeReplacing.run();
       discard();
       starts++;
       String marker = response.changeMarker();

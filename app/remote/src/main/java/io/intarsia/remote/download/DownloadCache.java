@@ -17,7 +17,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps downloads for later commands. A copy is used only after the server has confirmed it.
+ * Keeps OSV feeds for later commands. A copy is used only after the server has confirmed it.
  *
  * @param temporary where files go if the directory is not writable, as for many service accounts
  */
@@ -32,13 +32,19 @@ public record DownloadCache(WebClient client, Path directory, Path temporary, Pr
     boolean read(Path file) throws IOException;
   }
 
-  /** Reads the current file at an address, once no other process is doing so. */
-  public void read(WebAddress address, Reader reader) throws IOException {
+  /** The file with all records of a feed, which is a directory on the server. */
+  public static WebAddress archiveOf(WebAddress feed) {
+    return feed.child("all.zip");
+  }
+
+  /** Reads the current archive of a feed, once no other process is doing so. */
+  public void read(WebAddress feed, Reader reader) throws IOException {
+    WebAddress address = archiveOf(feed);
     Path entry = directory.resolve(Checksum.ofText(address.withoutQuery()).substring(0, 32));
     try (FileChannel lock = openLock(entry)) {
       if (lock != null) {
         acquire(lock, address);
-        readIn(entry, address, reader);
+        readIn(entry, feed, reader);
         return;
       }
     }
@@ -50,22 +56,29 @@ public record DownloadCache(WebClient client, Path directory, Path temporary, Pr
             + "; set XDG_CACHE_HOME to a writable directory");
     Path scratch = Files.createTempDirectory(temporary, "intarsia-download-");
     try {
-      readIn(scratch, address, reader);
+      readIn(scratch, feed, reader);
     } finally {
       FileTrees.delete(scratch);
     }
   }
 
-  private void readIn(Path entry, WebAddress address, Reader reader) throws IOException {
-    Download download = new Download(client, address, entry, progress);
-    download.update();
+  private void readIn(Path entry, WebAddress feed, Reader reader) throws IOException {
+    Download download = new Download(client, archiveOf(feed), entry, progress);
+    FeedChanges changes = new FeedChanges(client, feed, entry, download);
+    if (!changes.apply(progress)) {
+      download.update(changes::forget);
+    }
     boolean isIntact = false;
     try {
       isIntact = reader.read(download.file());
     } finally {
       if (!isIntact) {
+        changes.forget();
         download.discard();
       }
+    }
+    if (isIntact) {
+      changes.remember();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.inspect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -16,16 +17,22 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.filter.FindingFilter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +109,58 @@ class AdvisoryDownloadTest {
     assertThat(mirror.requests).containsExactly(DEBIAN, revalidation(), NPM);
     publish(DEBIAN, "later");
     scan("new", 4);
+  }
+
+  @Test
+  void fetchesOnlyTheChangesOfALargeFeed() throws IOException {
+    String list = "/osv/Debian/modified_id.csv";
+    String changed = "/osv/Debian/A.json";
+    String added = "/osv/Debian/C.json";
+    Instant now = Instant.now();
+    Instant earlier = now.minusSeconds(60);
+    byte[] filler = new byte[5 << 20];
+    new Random(1).nextBytes(filler);
+    ByteArrayOutputStream archive = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(archive)) {
+      zip.putNextEntry(new ZipEntry("A.json"));
+      zip.write(record("A", earlier, "3", ""));
+      zip.putNextEntry(new ZipEntry("B.json"));
+      zip.write(record("B", earlier, "1", Base64.getEncoder().encodeToString(filler)));
+    }
+    mirror.put(DEBIAN, archive.toByteArray());
+    scan("new", 4);
+    scan("new", 4); // the mirror has no list
+    String revalidation = DEBIAN + " bytes=" + (archive.size() - 1) + "-";
+    assertThat(mirror.requests).containsExactly(DEBIAN, list, revalidation);
+
+    mirror.requests.clear();
+    mirror.put(list, "%s,A\n%s,B\n".formatted(now, earlier).getBytes(UTF_8));
+    mirror.put(changed, record("A", now, "2", ""));
+    scan("new", 0);
+    scan("new", 0);
+    mirror.put(list, "%1$s,C\n%1$s,A\n%2$s,B\n".formatted(now, earlier).getBytes(UTF_8));
+    mirror.put(added, record("C", now, "3", ""));
+    scan("new", 4);
+    assertThat(mirror.requests).containsExactly(list, changed, list, list, added);
+
+    mirror.requiresLogin = true;
+    scan("new", 1);
+    mirror.requiresLogin = false;
+    for (String unusable : List.of("%s,A\n", "%1$s,../D\n", "%1$s,D\n%1$s,A\n%1$s,B\n")) {
+      mirror.requests.clear();
+      mirror.put(list, unusable.formatted(now).getBytes(UTF_8));
+      scan("new", 4);
+      assertThat(mirror.requests.getLast()).as(unusable).startsWith(DEBIAN);
+    }
+  }
+
+  private static byte[] record(String id, Instant modified, String fixed, String details) {
+    return """
+    {"id":"%s","details":"%s","modified":"%s","affected":[{"package":{"ecosystem":"Debian:12","name":"sudo"},
+    "ranges":[{"type":"ECOSYSTEM","events":[{"introduced":"0"},{"fixed":"%s"}]}]}]}
+    """
+        .formatted(id, details, modified, fixed)
+        .getBytes(UTF_8);
   }
 
   @Test
