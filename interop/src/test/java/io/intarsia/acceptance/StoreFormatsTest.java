@@ -117,8 +117,16 @@ class StoreFormatsTest {
     }
   }
 
+  /** Omits the records of local NBD clients, which count until the archive's host reboots. */
   private JsonNode unpack(String archive) {
-    Tool.run("tar", "--no-same-owner", "-xf", ARCHIVES.resolve(archive), "-C", directory);
+    Tool.run(
+        "tar",
+        "--no-same-owner",
+        "--exclude=locks/nbd/*",
+        "-xf",
+        ARCHIVES.resolve(archive),
+        "-C",
+        directory);
     return MAPPER.readTree(directory.resolve("expected.json"));
   }
 
