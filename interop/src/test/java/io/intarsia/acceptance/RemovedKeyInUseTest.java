@@ -78,6 +78,35 @@ class RemovedKeyInUseTest {
     }
   }
 
+  @Test
+  @Timeout(600)
+  void aMountInTheBackgroundLogsWhyItStopped() throws Exception {
+    Kernel.required();
+    Cli cli = Cli.at(directory.resolve("store"));
+    Path old = Files.writeString(directory.resolve("old.key"), "01".repeat(32));
+    Path valid = Files.writeString(directory.resolve("valid.key"), "02".repeat(32));
+    cli.good("--key-file=" + old, "init", "--encrypt");
+    cli.good("--key-file=" + old, "key", "add", "--new-key-file", valid);
+    Path log = directory.resolve("log");
+    Tool.run("mkfifo", log);
+    Path programs = Files.createDirectory(directory.resolve("bin"));
+    Path logger =
+        Files.writeString(programs.resolve("logger"), "#!/bin/sh\necho \"$*\" >'" + log + "'\n");
+    Tool.run("chmod", "+x", logger);
+    Path point = Files.createDirectory(directory.resolve("mount"));
+    List<String> wrapper = List.of("env", "PATH=" + programs + ":" + System.getenv("PATH"));
+    try {
+      Cli.Outcome started =
+          Cli.end(cli.start(wrapper, "--key-file=" + old, "mount", "--background", point));
+      assertThat(started.status()).as(started.err()).isZero();
+      removeFirstKeyAndRotate(cli.store(), valid);
+      assertThat(Tool.run("cat", log).text())
+          .contains(point + ": stopped, because your key is no longer valid");
+    } finally {
+      cli.start(List.of(), "umount", point).process().waitFor();
+    }
+  }
+
   /** Unlike the command, this does not wait for the writers of live images. */
   private static void removeFirstKeyAndRotate(Path store, Path key) throws IOException {
     try (Library library = Libraries.open(store, () -> Secret.of(Files.readAllBytes(key)))) {

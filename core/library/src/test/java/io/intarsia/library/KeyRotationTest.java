@@ -11,18 +11,25 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Access;
+import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +77,56 @@ class KeyRotationTest {
     }
     assertThat(store.resolve("catalog.db")).doesNotExist();
     assertThat(store.resolve("catalog-2.db")).exists();
+  }
+
+  @Test
+  void aRunningCheckInAddsNothingToAPackUnderTheOldKey() throws IOException {
+    Random random = new Random(1);
+    try (Store writing = Store.open(StoreBackend.of(store), Access.WRITE, FIRST);
+        Inserter inserter = writing.inserter(Runnable::run);
+        Library other = Libraries.open(store, FIRST)) {
+      addMebibyte(inserter, random);
+      other.rotateKey();
+      other.reencrypt(Progress.none());
+      assertThat(bytesUnderFirstKey()).as("the unfinished pack").isPositive();
+      addMebibyte(inserter, random);
+      addMebibyte(inserter, random);
+      assertThat(bytesUnderFirstKey()).isLessThan(5 << 18);
+      inserter.seal();
+      assertThat(bytesUnderFirstKey()).isZero();
+    }
+  }
+
+  private static void addMebibyte(Inserter inserter, Random random) throws IOException {
+    byte[] chunk = new byte[4096];
+    for (int i = 0; i < 256; i++) {
+      random.nextBytes(chunk);
+      inserter.putChunk(
+          inserter.fingerprints().ofChunk(chunk, 0, chunk.length), chunk, 0, chunk.length);
+    }
+  }
+
+  /** The size of the largest pack under the first data key, whether finished or not. */
+  private long bytesUnderFirstKey() throws IOException {
+    byte[] header = "INTSEAL\n\1\0\0\0\1\0\0\0".getBytes(US_ASCII);
+    long largest = 0;
+    for (File file : files(store.toFile()).toList()) {
+      try (InputStream in = Files.newInputStream(file.toPath())) {
+        if (Arrays.equals(in.readNBytes(header.length), header)) {
+          largest = Math.max(largest, file.length());
+        }
+      } catch (NoSuchFileException e) {
+        // a pack that is being finished
+      }
+    }
+    return largest;
+  }
+
+  /** Skips the files whose locks this process would lose by closing them. */
+  private static Stream<File> files(File directory) {
+    return Stream.of(Objects.requireNonNull(directory.listFiles()))
+        .filter(file -> !file.getName().matches("locks|sessions|catalog.*"))
+        .flatMap(file -> file.isDirectory() ? files(file) : Stream.of(file));
   }
 
   @Test

@@ -24,18 +24,22 @@ import org.jspecify.annotations.Nullable;
 public record LiveRotation(LibraryServices library, int epoch) {
   private static final Duration POLL = Duration.ofMillis(200);
 
+  /** A node reads the keys every second, and its silence is rounded to seconds. */
+  private static final Duration NODE_DELAY = Duration.ofSeconds(2);
+
   /** Waits until no process on any host can write to a live image under an older key. */
   public List<String> awaitWriters(Duration patience) throws IOException {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long startNanos = System.nanoTime();
     while (true) {
+      Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
       List<String> behind = new ArrayList<>();
       for (LiveRecord live : library.liveRecords().list()) {
-        String reason = live.isHere() ? whyBehindHere(live) : whyBehindElsewhere(live);
+        String reason = live.isHere() ? whyBehindHere(live) : whyBehindElsewhere(live, waited);
         if (reason != null) {
           behind.add("live/" + live.name() + ": " + reason);
         }
       }
-      if (behind.isEmpty() || System.nanoTime() - deadline >= 0) {
+      if (behind.isEmpty() || waited.compareTo(patience) >= 0) {
         return behind;
       }
       Waits.await("the writers of live images", () -> Thread.sleep(POLL));
@@ -58,7 +62,7 @@ public record LiveRotation(LibraryServices library, int epoch) {
         + " still writes with an old key; give it a valid key, or restart it";
   }
 
-  private @Nullable String whyBehindElsewhere(LiveRecord live) throws IOException {
+  private @Nullable String whyBehindElsewhere(LiveRecord live, Duration waited) throws IOException {
     StoreHost host = library.liveRecords().host();
     LiveRecord.Home home = live.home();
     if (host == null
@@ -71,18 +75,26 @@ public record LiveRotation(LibraryServices library, int epoch) {
       return "a process on %s still writes with an old key; give it a valid key, or restart it"
           .formatted(home.host());
     }
-    return home.state() == LiveRecord.State.GONE && mayBeCutOff(host, home, live)
+    return mayBeCutOff(host, home, live, waited)
         ? "%s does not respond, and may still write with an old key; start that host, or discard the live image"
             .formatted(home.host())
         : null;
   }
 
-  /** VMs keep running on a host that has lost the database, and a node even starts them. */
-  private static boolean mayBeCutOff(StoreHost host, LiveRecord.Home home, LiveRecord live)
-      throws IOException {
+  /**
+   * VMs keep running on a host that has lost the database, and a node even starts them. Such a host
+   * still counts as present for a while, even after the leases of its disks have expired.
+   */
+  private static boolean mayBeCutOff(
+      StoreHost host, LiveRecord.Home home, LiveRecord live, Duration waited) throws IOException {
     for (StoreNode node : host.nodes()) {
       if (node.isNode() && node.id().equals(home.id())) {
-        return !node.isStopped();
+        if (node.isStopped()) {
+          return false;
+        }
+        if (node.silence().plus(NODE_DELAY).compareTo(waited) > 0) {
+          return true; // no heartbeat since the rotation
+        }
       }
     }
     OverlayReports reports = host.reports();

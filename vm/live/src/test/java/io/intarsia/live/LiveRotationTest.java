@@ -15,12 +15,14 @@ import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayEpochs;
 import io.intarsia.live.overlay.OverlayFiles;
+import io.intarsia.store.session.StoreNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,6 +158,39 @@ class LiveRotationTest {
     }
     assertThat(new LiveRotation(here, epoch).awaitWriters(Duration.ZERO)).isEmpty();
     assertThat(new LiveRotation(elsewhere, epoch).awaitWriters(Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void aNodeThatStillCountsAsPresentNeedsAHeartbeatAfterTheRotation() throws IOException {
+    LiveRotation rotation = new LiveRotation(elsewhere, elsewhere.rotateKey());
+    store.nodes = List.of(node("active", 25));
+    assertThat(rotation.awaitWriters(Duration.ZERO))
+        .singleElement()
+        .asString()
+        .contains("live/vm", "does not respond");
+    store.nodes = List.of(node("stopped", 25));
+    assertThat(rotation.awaitWriters(Duration.ZERO)).isEmpty();
+    store.nodes = List.of(node("active", 0));
+    assertThat(rotation.awaitWriters(PATIENCE)).isEmpty();
+  }
+
+  private static StoreNode node(String state, int silenceSeconds) {
+    Duration silence = Duration.ofSeconds(silenceSeconds);
+    return new StoreNode("id of here", "node", "here", state, 0, silence, null, null, null, null);
+  }
+
+  @Test
+  void optionsOutlastAReencryptionAndAreRewrittenUnderTheNewKey() throws IOException {
+    Path directory = new LiveDirectory(here.directory()).of(live);
+    LiveSeal seal = LiveSeal.of(here);
+    VmOptionsFile options = new VmOptionsFile(List.of("memory=1"));
+    options.write(directory, seal);
+    elsewhere.removeKey(2);
+    assertThat(elsewhere.reencrypt(Progress.none()).dataKey()).isEqualTo(2);
+    assertThat(VmOptionsFile.read(directory, LiveSeal.of(elsewhere))).isEqualTo(options);
+    options.write(directory, seal);
+    assertThat(directory.resolve(VmOptionsFile.NAME)).content().startsWith("intarsia-sealed 2 ");
+    assertThat(VmOptionsFile.read(directory, LiveSeal.of(elsewhere))).isEqualTo(options);
   }
 
   @Test

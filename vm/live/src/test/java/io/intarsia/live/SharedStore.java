@@ -12,6 +12,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
+import io.intarsia.store.session.StoreNode;
 import io.intarsia.testing.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,8 @@ final class SharedStore {
 
   /** The addresses of the nodes that run an earlier release. */
   volatile List<String> olderNodes = List.of();
+
+  volatile List<StoreNode> nodes = List.of();
 
   /** Creates the store and checks in the image. */
   SharedStore(Path home, CheckInRequest image) throws IOException {
@@ -92,6 +95,11 @@ final class SharedStore {
     @Override
     public Set<String> present() {
       return present;
+    }
+
+    @Override
+    public List<StoreNode> nodes() {
+      return nodes;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.process.ProgramInput;
 import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.command.Intarsia;
 import io.intarsia.fuse.kernel.ServerProcess;
 import io.intarsia.nightly.process.Launcher;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Repeats the current command in a process that outlives this one. Until that process calls {@link
@@ -64,6 +67,18 @@ public final class BackgroundCommand {
       process.destroy();
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
+    }
+  }
+
+  /** Writes to the system log why a detached process ends, since it may have no standard error. */
+  public static void logFailure(String message) {
+    ProcessBuilder logger =
+        new ProcessBuilder("logger", "-t", "intarsia", "-p", "daemon.err", "--", message);
+    try {
+      Process process = Programs.start(ProgramInput.none(logger));
+      Waits.await("logger", () -> process.waitFor(5, TimeUnit.SECONDS));
+    } catch (IOException e) {
+      DebugLog.ignored("cannot write to the system log", e);
     }
   }
 

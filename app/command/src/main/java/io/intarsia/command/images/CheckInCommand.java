@@ -3,6 +3,7 @@ package io.intarsia.command.images;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.StoreAccess;
 import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.CloudReport;
@@ -22,6 +23,7 @@ import io.intarsia.library.layers.Layer;
 import io.intarsia.library.layers.ReadLayers;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,7 +165,16 @@ public class CheckInCommand extends LibraryCommand {
 
   @Override
   protected LibraryServices open() throws IOException {
-    return backing.isAbsent() ? program.stores().openOrCreate(request()) : super.open();
+    StoreAccess stores = program.stores();
+    Path key = stores.keyFile();
+    Path input = Path.of("/dev/stdin");
+    refuseIf(
+        key != null
+            && file.orElse("").equals("-")
+            && Files.exists(input)
+            && Files.isSameFile(key, input),
+        "standard input cannot supply both the key and the disk; use another --key-file");
+    return backing.isAbsent() ? stores.openOrCreate(request()) : stores.openForNewData();
   }
 
   private CheckInRequest request() throws IOException {

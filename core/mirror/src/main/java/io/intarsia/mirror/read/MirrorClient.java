@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and reads a mirror that may be updated, or become unreachable, at any time. It lists the
- * mirror again only when a file is not where it should be, so an idle reader makes no requests. A
- * file counts as missing only if a successful listing lacks it. Thread-safe.
+ * mirror again only when a file is not where it should be, or has changed. A file counts as missing
+ * only if a successful listing lacks it. Thread-safe.
  */
 final class MirrorClient implements AutoCloseable {
   private static final int MAX_SMALL_FILE_BYTES = 32 << 20;
@@ -69,6 +70,14 @@ final class MirrorClient implements AutoCloseable {
 
   MirrorListing listing() {
     return listing;
+  }
+
+  /** Lists the mirror again if a file no longer begins with these bytes. Makes one attempt. */
+  void refreshUnlessStartsWith(String file, byte[] known) throws IOException {
+    MirrorListing files = listing;
+    if (!Arrays.equals(tryRead(file, 0, known.length), known)) {
+      refresh(files);
+    }
   }
 
   /** Queues a download. Whoever needs its result runs it too, so it need never start. */

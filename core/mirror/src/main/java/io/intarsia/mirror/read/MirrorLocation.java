@@ -1,5 +1,7 @@
 package io.intarsia.mirror.read;
 
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreBackend;
@@ -9,6 +11,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlobs;
 import io.intarsia.store.cache.SpaceWatch;
+import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.ReadOnlyStoreException;
 import io.intarsia.store.range.Downloads;
@@ -21,8 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +39,12 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
   private static final double CACHE_SHARE = 0.25;
   private static final long RECORD_CACHE_BYTES = 1L << 30;
 
+  private static final Duration KEY_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  /** Includes the generation, and a nonce that each change renews. */
+  private static final int KEY_HEADER_BYTES = 64;
+
+  private final CountDownLatch closed = new CountDownLatch(1);
   private final MirrorClient client;
   private final MetadataFiles metadata;
   private final CheckpointRecords records;
@@ -65,6 +78,12 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
           SpaceWatch.start(
               location.cache.yieldingTo(
                   location.directory().toFile()::getUsableSpace, CACHE_SHARE));
+      if (client.listing().find(keyFile()) != null) {
+        Thread.ofPlatform()
+            .daemon()
+            .name("mirror-keys")
+            .start(() -> Waits.untilInterrupted(location::watchKeys));
+      }
       return location;
     } catch (IOException | RuntimeException e) {
       if (client != null) {
@@ -119,6 +138,29 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
               + " is not a mirror, or its header is unreadable, damaged or from a later release");
     }
     return header;
+  }
+
+  private static String keyFile() {
+    return EncryptedFiles.KEY_FILES.getFirst();
+  }
+
+  private void watchKeys() throws InterruptedException {
+    while (!closed.await(KEY_CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS)) {
+      try {
+        followKeys();
+      } catch (IOException | RuntimeException e) {
+        DebugLog.retry("cannot look for new keys in the mirror", e);
+      }
+    }
+  }
+
+  /**
+   * Catches up with an update that has changed the keys. A VM that reads only cached data would
+   * otherwise never notice it, and keep writing under the old data key.
+   */
+  public void followKeys() throws IOException {
+    byte[] known = Arrays.copyOf(metadata.read(keyFile()), KEY_HEADER_BYTES);
+    client.refreshUnlessStartsWith(keyFile(), known);
   }
 
   /** Without this check, a mirror that has lost its last records would pass for an older one. */
@@ -210,6 +252,7 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
 
   @Override
   public void close() {
+    closed.countDown();
     if (spaceWatch != null) {
       spaceWatch.close();
     }

@@ -10,6 +10,11 @@ public interface BlobWriter extends Closeable {
   /** Bytes appended so far. */
   long length();
 
+  /** Whether a key rotation has outdated this pack's key, so that new data belongs in another. */
+  default boolean hasOldKey() throws IOException {
+    return false;
+  }
+
   /** Syncs the blob, publishes it under its key, and syncs that too. */
   void commit() throws IOException;
 

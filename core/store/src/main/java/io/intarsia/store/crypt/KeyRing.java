@@ -1,5 +1,6 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
@@ -9,6 +10,7 @@ import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * source for another key if its own was removed. Thread-safe.
  */
 public final class KeyRing implements StoreKeys {
+  /** How long a writer adds to a pack without reading the keys, which in a cluster is a query. */
+  static final Duration PACK_CHECK_INTERVAL = Duration.ofSeconds(1);
+
   private final BlobStore raw;
   private final byte @Nullable [] storeId;
   private final Fingerprints fingerprints;
@@ -26,6 +31,9 @@ public final class KeyRing implements StoreKeys {
 
   /** The generation of the newest key file known to be durable. */
   private volatile long durableGeneration;
+
+  /** When this process learned of the newest data key. */
+  private volatile long epochSeenNanos = System.nanoTime();
 
   record Opened(KeyFile file, byte[] master, KeySet set) {}
 
@@ -159,13 +167,26 @@ public final class KeyRing implements StoreKeys {
       unlocked = other.unlocked;
       now = other.opened;
     }
-    opened = now;
+    adopt(now);
     return now;
+  }
+
+  private void adopt(Opened now) {
+    if (now.set().epoch() != epoch()) {
+      epochSeenNanos = System.nanoTime();
+    }
+    opened = now;
+  }
+
+  /** Waits until no process can add data to a pack under an older key than {@link #epoch}. */
+  public void awaitPackWriters() throws IOException {
+    Duration rest = PACK_CHECK_INTERVAL.minusNanos(System.nanoTime() - epochSeenNanos);
+    Waits.await("the writers of packs", () -> Thread.sleep(rest));
   }
 
   /** Adopts a key file that was just written. */
   synchronized void replaced(Opened now) {
-    opened = now;
+    adopt(now);
     durableGeneration = now.file().generation();
   }
 

@@ -36,9 +36,12 @@ final class SealedBlobs implements BlobStore {
 
   @Override
   public BlobWriter create(String key) throws IOException {
+    long nowNanos = System.nanoTime();
     int epoch = keys.epochToWrite();
     BlobWriter writer = writer(key, epoch, raw);
-    return key.startsWith(StoreFile.PACK.folder()) ? new PackFile(key, epoch, writer) : writer;
+    return key.startsWith(StoreFile.PACK.folder())
+        ? new PackFile(key, epoch, nowNanos, writer)
+        : writer;
   }
 
   /** A pack may take hours to fill, and so appear after a re-encryption has listed the others. */
@@ -47,7 +50,11 @@ final class SealedBlobs implements BlobStore {
     private final int epoch;
     private final BlobWriter writer;
 
-    PackFile(String key, int epoch, BlobWriter writer) {
+    /** A time before the keys were last read, and found unchanged. */
+    private long checkedNanos;
+
+    PackFile(String key, int epoch, long checkedNanos, BlobWriter writer) {
+      this.checkedNanos = checkedNanos;
       this.key = key;
       this.epoch = epoch;
       this.writer = writer;
@@ -61,6 +68,18 @@ final class SealedBlobs implements BlobStore {
     @Override
     public long length() {
       return writer.length();
+    }
+
+    @Override
+    public boolean hasOldKey() throws IOException {
+      long nowNanos = System.nanoTime();
+      if (nowNanos - checkedNanos >= KeyRing.PACK_CHECK_INTERVAL.toNanos()) {
+        if (keys.epochNow() > epoch) {
+          return true;
+        }
+        checkedNanos = nowNanos;
+      }
+      return false;
     }
 
     @Override

@@ -161,6 +161,9 @@ final class PackLane {
 
   /** Under the append lock, or when nothing is in flight. */
   void append(FrameJob job, FrameJob.Result result) throws IOException {
+    if (writer != null && writer.hasOldKey()) {
+      seal();
+    }
     PackWriter open = writer;
     if (open == null) {
       open = new PackWriter(pipeline.blobs(), pipeline.nextPackId(), kind);

@@ -49,6 +49,11 @@ public final class PackWriter implements Closeable {
     return chunkCount;
   }
 
+  /** See {@link BlobWriter#hasOldKey}. */
+  public boolean hasOldKey() throws IOException {
+    return out.hasOldKey();
+  }
+
   /** Appends the first {@link PackFrame#storedLength} bytes; returns their offset in the pack. */
   public long append(PackFrame frame, byte[] stored) throws IOException {
     long offset = out.length();

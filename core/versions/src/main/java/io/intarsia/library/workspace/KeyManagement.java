@@ -43,7 +43,8 @@ public record KeyManagement(Workspace workspace) {
     for (long number = 1; number <= last; number++) {
       records.read(number);
     }
-    return change(KeyChanges::rotate);
+    change(KeyChanges::rotate);
+    return change(KeyManagement::epochOfAllWriters);
   }
 
   /**
@@ -52,7 +53,13 @@ public record KeyManagement(Workspace workspace) {
    * @return the number of the newest data key
    */
   public int resumeRotation() throws IOException {
-    return change(KeyChanges::needsRotation) ? rotate() : change(keys -> keys.keys().epoch());
+    return change(KeyChanges::needsRotation) ? rotate() : change(KeyManagement::epochOfAllWriters);
+  }
+
+  private static int epochOfAllWriters(KeyChanges changes) throws IOException {
+    int epoch = changes.keys().epoch();
+    changes.keys().awaitPackWriters();
+    return epoch;
   }
 
   /** An operation on the store's keys. */

@@ -334,6 +334,13 @@ public final class MountCommand extends LibraryCommand {
     if (background.get()) {
       ServerProcess.detach();
     }
-    KeyWatch.await(program, library(), end);
+    try {
+      KeyWatch.await(program, library(), end);
+    } catch (IOException e) {
+      if (background.get()) {
+        BackgroundCommand.logFailure(directory + ": " + e.getMessage());
+      }
+      throw e;
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.reference.ImageReference;
@@ -19,6 +20,7 @@ import io.intarsia.mirror.RcloneReader;
 import io.intarsia.mirror.read.DirectorySource;
 import io.intarsia.mirror.read.MirrorLocation;
 import io.intarsia.mirror.read.Patience;
+import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
@@ -288,6 +290,21 @@ class MirrorInPlaceTest {
       run(0, "mirror ~/mirror");
       assertThat(pack).doesNotExist();
       assertReads(disk, bytes, 0, bytes.length);
+    }
+  }
+
+  @Test
+  void aReaderThatMissesNoFileStillFollowsARotation() throws IOException {
+    checkIn("web", random(1, 4096));
+    run(0, "mirror ~/mirror");
+    try (MirrorLocation location = open(":local:" + mirror(), Duration.ZERO, _ -> {});
+        Library library = library(location)) {
+      KeyRing keys = (KeyRing) LibraryServices.of(library).liveRecords().storeKeys();
+      run(0, "key rotate");
+      run(0, "mirror ~/mirror");
+      location.followKeys();
+      assertThat(keys.epochToWrite()).isEqualTo(2);
+      assertThat(library.list()).hasSize(1);
     }
   }
 

@@ -86,6 +86,14 @@ class EncryptionTest {
   }
 
   @Test
+  void theKeyIsNotStoredAsTheDiskOnStandardInput() {
+    init();
+    Run run = runWithKey(Path.of("/dev/stdin"), "checkin", "-", "piped");
+    assertThat(run.status()).isEqualTo(2);
+    assertThat(run.err()).contains("both the key and the disk");
+  }
+
+  @Test
   void keyFilesMayHaveNamesOfCommands() {
     init();
     assertThat(Run.at(home, "--key-file", "key", "key", "list").err())
