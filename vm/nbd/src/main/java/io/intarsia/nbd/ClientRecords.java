@@ -3,13 +3,11 @@ package io.intarsia.nbd;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.bytes.file.DirectoryOwner;
-import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.live.client.ClientFile;
 import io.intarsia.live.client.Peer;
 import io.intarsia.live.move.LocalClients;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +15,6 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -158,9 +155,7 @@ public final class ClientRecords implements LocalClients {
   }
 
   Path file(Key key) {
-    byte[] text = (key.peer.lines() + key.name).getBytes(StandardCharsets.UTF_8);
-    return directory.resolve(
-        HexFormat.of().formatHex(MessageDigests.sha256().digest(text), 0, ClientFile.NAME_BYTES));
+    return directory.resolve(ClientFile.name(key.peer, key.name));
   }
 
   /** Only warns if it fails, because a full store must stay readable. */

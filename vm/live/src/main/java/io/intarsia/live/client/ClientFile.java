@@ -1,5 +1,6 @@
 package io.intarsia.live.client;
 
+import io.intarsia.bytes.security.MessageDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,13 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The record of a client that is connected, or may reconnect. */
 public record ClientFile(Path file, Peer peer, String diskId, long expiresMillis) {
   /** The length of a file's name, which is hexadecimal. */
-  public static final int NAME_BYTES = 16;
+  private static final int NAME_BYTES = 16;
 
   private static final String LIVE = "live/";
   private static final int MAX_FILE_BYTES = 1 << 14;
@@ -87,5 +89,11 @@ public record ClientFile(Path file, Peer peer, String diskId, long expiresMillis
   /** The content of the file. It omits the server, since a socket may be named after a VM. */
   public String text() {
     return new Peer("", peer.host(), peer.process()).lines() + diskId + "\n" + expiresMillis + "\n";
+  }
+
+  /** The file name of a client's record for an export. */
+  public static String name(Peer peer, String export) {
+    byte[] text = (peer.lines() + export).getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(MessageDigests.sha256().digest(text), 0, NAME_BYTES);
   }
 }

@@ -12,6 +12,8 @@ import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveWatch;
+import io.intarsia.live.client.ClientFile;
+import io.intarsia.live.client.Peer;
 import io.intarsia.live.move.MoveTiming;
 import io.intarsia.live.move.NodeDisks;
 import io.intarsia.live.protocol.NodeMessage;
@@ -29,9 +31,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -285,19 +285,11 @@ final class SimulatedNode implements AutoCloseable {
   }
 
   /** Deletes the records of a VM, which would stop counting if it had a process that ended. */
-  void forgetClient(Path socket) throws IOException {
+  void forgetClient(Path socket, List<String> disks) throws IOException {
     Path directory = ServedLiveImage.clientDirectory(running.library);
-    Files.createDirectories(directory);
-    try (DirectoryStream<Path> records = Files.newDirectoryStream(directory, "[0-9a-f]*")) {
-      for (Path record : records) {
-        try {
-          if (Files.readString(record).contains("/" + socket.getFileName() + "\n")) {
-            Files.delete(record);
-          }
-        } catch (NoSuchFileException e) {
-          System.out.println("the node has deleted " + record);
-        }
-      }
+    Peer vm = Peer.ofLocal(socket, ProcessHandle.current().pid());
+    for (String disk : disks) {
+      Files.deleteIfExists(directory.resolve(ClientFile.name(vm, "live/" + disk)));
     }
   }
 

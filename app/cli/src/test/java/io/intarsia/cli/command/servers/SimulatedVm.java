@@ -164,12 +164,12 @@ final class SimulatedVm implements AutoCloseable {
   void kill() throws IOException {
     hasEnded = true;
     closeSockets();
-    host.forgetClient(socket);
+    host.forgetClient(socket, names);
   }
 
   @Override
   public void close() throws IOException {
-    host.forgetClient(socket); // the record of a process stops counting when that ends
+    host.forgetClient(socket, names); // the record of a process stops counting when that ends
     if (!node.isDead) {
       for (NbdConnection disk : disks.values()) {
         try {
