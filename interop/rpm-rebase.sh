@@ -193,15 +193,13 @@ for front_end; do
   grep '^    [a-z]' output >planned
   rebase 1 "$image" --onto $base
   is 'the dry run shows the same changes' "$(cat planned)" "$(grep '^    [a-z]' output)"
-  is 'only files that both sides edited conflict' '/etc/shared.conf /srv/strict' "$(grep -o '^    /[^ ]*' output | xargs)"
+  is 'files conflict if both sides edited them, or a package replaced them' '/etc/shared.conf /opt/link /opt/m /srv/strict' "$(grep -o '^    /[^ ]*' output | xargs)"
   says 'kept back these packages of the base image: locked, unwanted'
   says 'restore the files: altered'
   says 'copies as: /etc/old.conf.rpmsave$'
-  says 'overwrote .*: /opt/link, /opt/m$'
-  says 'reset the mode.*: /opt/a, /opt/z$'
   i checkout "$image@2" result
   is 'packages' 'altered-2 app-1 kernel-1 kernel-2 lib-2 linked-2 locked-1 needed-1 new-1 post-1 posttrans-1 pre-1 renamed-1 shared-2' "$(packages)"
-  is 'rpm -Va finds only what was edited' '/etc/altered.conf /etc/lib.conf /etc/linked.conf /etc/shared.conf /srv/gone /srv/patched /srv/private /srv/strict' \
+  is 'rpm -Va finds only what was edited' '/etc/altered.conf /etc/lib.conf /etc/linked.conf /etc/shared.conf /opt/a /opt/z /srv/gone /srv/patched /srv/private /srv/strict' \
     "$(words 'rpm -Va | sed "s/.* //" | LC_ALL=C sort')"
   is 'configuration files' 'web default 2 web web base default 1' \
     "$(words 'cat /etc/lib.conf /etc/lib.conf.rpmnew /etc/shared.conf /srv/strict /etc/altered.conf /etc/locked.conf')"

@@ -285,7 +285,7 @@ class RebaseTest {
 
   /** The script of version 2 moves two directories and converts a file, unless it has already. */
   @Test
-  void letsScriptsMigrateDataAndWarnsOfLostChanges() {
+  void letsScriptsMigrateDataButNotOverwriteAProgram() {
     Tool.script(
         directory,
         PACKAGES
@@ -320,21 +320,20 @@ class RebaseTest {
     checkIn("records", "records", "--derived-from", "db");
     checkIn("db2", "db");
 
-    Cli.Outcome outcome = cli.run("rebase", "records", "--onto", "db");
+    JsonNode held = rebase(1, "records", "--onto", "db");
+    assertThat(held.get("conflicts").findValuesAsString("path")).containsExactly("/usr/bin/db-new");
+    rebase(0, "records", "--onto", "db", "--theirs");
 
-    assertThat(outcome.status()).as(outcome.err()).isZero();
     assertThat(text("records:/var/lib/db/b/table")).isEqualTo("mine");
     assertThat(text("records:/var/lib/db/new")).isEqualTo("converted-mine");
     assertThat(text("records:/srv/db/table")).isEqualTo("mine");
     assertThat(text("records:/srv/db/added")).isEqualTo("base");
-    assertThat(outcome.err().lines().filter(line -> line.contains("the upgrade ")))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("overwrote").endsWith(": /usr/bin/db-new"),
-            line ->
-                assertThat(line)
-                    .contains("moved or deleted")
-                    .endsWith(": /var/lib/db/a/table, /var/lib/db/old, /var/lib/db-old/table"),
-            line -> assertThat(line).contains("reset the mode").endsWith(": /usr/bin/db"));
+    assertThat(text("records:/usr/bin/db-new")).isEqualTo("db-new 1.0");
+    assertThat(cli.json("ls", "records:/usr/bin/db").get(0).get("mode").asString())
+        .isEqualTo("0700");
+    assertThat(held.get("warnings").toString())
+        .contains(
+            "moved or deleted", ": /var/lib/db-old/table, /var/lib/db/a/table, /var/lib/db/old\"");
   }
 
   @ParameterizedTest

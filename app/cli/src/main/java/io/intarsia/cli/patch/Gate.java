@@ -50,6 +50,11 @@ record Gate(
 
   /** Returns why the version must be rejected, or null if it may replace the current one. */
   @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
+    VersionStatus.Conflicts conflicts = version.status().conflicts();
+    if (conflicts != null) {
+      return "its packages have undone the changes to "
+          + StatusReport.names(conflicts.paths(), conflicts.count());
+    }
     String objection = scanAndRecord(version.reference());
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * call.
  */
 public interface FileSystem {
+  /** The flags of {@code chattr +i} and {@code +a}, as Linux numbers them. */
+  int IMMUTABLE = 0x10;
+
+  int APPEND_ONLY = 0x20;
 
   /** The name that {@code blkid} gives: {@code ext2}, {@code ext4}, {@code xfs}. */
   String type();
@@ -107,6 +111,11 @@ public interface FileSystem {
 
   /** The extended attributes in order of their names' bytes; empty for most. */
   List<Xattr> xattrs(Inode inode) throws IOException;
+
+  /** Which of {@link #IMMUTABLE} and {@link #APPEND_ONLY} are set. */
+  default int locks(Inode inode) throws IOException {
+    return 0;
+  }
 
   /** What a listing does not show of an inode; null for most. */
   default @Nullable Omission omission(Inode inode) throws IOException {

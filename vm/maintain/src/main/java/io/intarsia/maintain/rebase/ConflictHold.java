@@ -8,26 +8,18 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.merge.Conflict;
-import io.intarsia.maintain.rebase.merge.MergePlan;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a version with unresolved file conflicts from becoming the default. A conflict disappears
- * if a package generates the file again, which only the stored version shows. So the version is
- * committed as a candidate whenever the merge had a conflict, and released if none remains.
+ * Keeps a version with unresolved file conflicts from becoming the default. Only the stored version
+ * shows whether there are any, so it is committed as a candidate, and released if there are none.
  *
  * @param releases whether the version would have become the default without this hold
  */
 record ConflictHold(NextVersion next, boolean releases) {
-  /** Returns null if no conflict can remain. */
-  static @Nullable ConflictHold begin(NextVersion next, MergePlan plan, RebaseRequest request)
-      throws IOException {
-    if (request.resolution() == Conflict.Resolution.OURS
-        || plan.conflicts().stream().allMatch(each -> each.winner() != null)) {
-      return null;
-    }
+  static ConflictHold begin(NextVersion next, RebaseRequest request) throws IOException {
     return new ConflictHold(
         next, !request.keepDefault() && next.library().releases().holdDefault(next.image()));
   }

@@ -16,11 +16,10 @@ import io.intarsia.maintain.rebase.boot.AdditionalModules;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.boot.GeneratedFiles;
 import io.intarsia.maintain.rebase.boot.Kernels;
-import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.changes.ChangeAccount;
 import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.merge.ConflictCommand;
-import io.intarsia.maintain.rebase.merge.LostChanges;
 import io.intarsia.maintain.rebase.merge.MergeApplier;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.maintain.rebase.merge.Migrations;
@@ -102,19 +101,27 @@ public final class Rebase {
       TextMerge texts = new TextMerge(trees);
       MergePlan plan = plan(trees, packageFiles, generated, texts, request, progress);
       progress.end();
-      Outcome outcome = apply(trees, plan, generated, packages, request, next, progress);
+      Migrations steps =
+          Migrations.of(
+              GeneratedFiles.select(plan, false),
+              trees.commonFiles(),
+              trees.ourFiles(),
+              trees.theirFiles());
+      ChangeAccount account =
+          ChangeAccount.ofRebase(
+              trees,
+              new ChangeAccount.Merge(
+                  plan, steps.after().paths(), packageFiles::has, request.resolution()));
+      Outcome outcome =
+          apply(trees, plan, steps, account, generated, packages, request, next, progress);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
       packages.warnings(outcome.packages).forEach(warn);
       packages.merges().warnings(outcome.packages).forEach(warn);
       CheckInResult version = outcome.version;
-      SystemFiles files = trees.ourFiles();
-      if (version != null) {
-        files = trees.files(new ImageReference(version.image(), version.version()));
-        LostChanges.warnings(trees, files, packageFiles, plan).forEach(warn);
-      }
-      Conflict.Resolution kept =
-          request.resolution() == Conflict.Resolution.OURS ? Conflict.Resolution.OURS : null;
-      List<Conflict> conflicts = trees.conflicts(plan.conflicts(), files, kept);
+      List<Conflict> conflicts =
+          version == null
+              ? account.plannedConflicts()
+              : account.check(new ImageReference(version.image(), version.version()), warn);
       String overtaken =
           next == null || version == null ? null : next.concurrent().conflict(version);
       if (version != null && outcome.hold != null) {
@@ -164,6 +171,8 @@ public final class Rebase {
   private Outcome apply(
       ThreeTrees trees,
       MergePlan plan,
+      Migrations steps,
+      ChangeAccount account,
       GeneratedFiles generated,
       PackageUpgrade upgrade,
       RebaseRequest request,
@@ -171,12 +180,6 @@ public final class Rebase {
       Progress progress)
       throws IOException {
     ImageReference ours = trees.ours();
-    Migrations steps =
-        Migrations.of(
-            GeneratedFiles.select(plan, false),
-            trees.commonFiles(),
-            trees.ourFiles(),
-            trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages;
       BootGuard guard = BootGuard.of(images, live);
@@ -184,6 +187,7 @@ public final class Rebase {
           systems.open(live.name(), Systems.Scope.forPackages(trees.common(), trees.theirs()));
       try (mounted) {
         requireMounted(trees, plan, mounted);
+        account.unlock(mounted.files());
         HiddenFiles hidden = new HiddenFiles(mounted);
         AdditionalModules modules = new AdditionalModules(mounted.files());
         HostKeys hostKeys = new HostKeys(mounted.files());
@@ -195,12 +199,15 @@ public final class Rebase {
         applier.runWithoutReplacing(steps.after(), mounted.files(), progress);
         if (!request.dryRun()) {
           Consumer<String> warn = warning -> progress.note(ours + ": " + warning);
+          account.restore(
+              mounted.files(), packages.stream().map(PackageChange::name).toList(), warn);
           hostKeys.restore(warn);
           boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
           hidden.requireUnchanged();
           modules.requireInNewKernels(trees);
           mounted.requireBootable();
           mounted.relabel(warn);
+          account.lock(mounted.files());
         }
       } finally {
         mounted.requireNoLostWrites();
@@ -209,14 +216,14 @@ public final class Rebase {
       if (next == null) {
         return new Outcome(null, packages, null);
       }
-      ConflictHold hold = ConflictHold.begin(next, plan, request);
+      ConflictHold hold = ConflictHold.begin(next, request);
       String message = request.message();
       CommitRequest commit =
           new CommitRequest(
               null,
               message == null ? ours + " rebased onto " + trees.theirs() : message,
               trees.theirs(),
-              request.keepDefault() || hold != null);
+              /* keepDefault= */ true);
       return new Outcome(next.commit(live, commit, progress), packages, hold);
     }
   }

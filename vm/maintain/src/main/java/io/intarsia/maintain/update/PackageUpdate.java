@@ -1,5 +1,6 @@
 package io.intarsia.maintain.update;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -16,13 +17,16 @@ import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.rebase.PackageManagers;
 import io.intarsia.maintain.rebase.boot.AdditionalModules;
+import io.intarsia.maintain.rebase.changes.ChangeAccount;
 import io.intarsia.maintain.rebase.layout.HiddenFiles;
+import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
 import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -77,7 +81,8 @@ public final class PackageUpdate {
   }
 
   /**
-   * Adds the updated system as the next version of its image.
+   * Adds the updated system as the next version of its image. The changes that it has lost are
+   * recorded as its conflicts, so the caller should hold it back until it has looked at them.
    *
    * @throws LibraryException if a repository or the package manager fails. The first line of the
    *     message is the reason, and any others are from the package manager's output
@@ -87,10 +92,12 @@ public final class PackageUpdate {
     NextVersion next = NextVersion.begin(library, images, library.show(version).summary().image());
     String manager = manager(version);
     Consumer<String> warn = note -> progress.note(version + ": " + note);
-    try (TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
+    try (OpenTrees trees = library.openTrees();
+        TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
       BootGuard guard = BootGuard.of(images, live);
       OpenSystem system = systems.open(live.name(), Systems.Scope.forPackages());
       UpdateScript script;
+      ChangeAccount account;
       try (system;
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
         system.notes().forEach(warn);
@@ -100,20 +107,29 @@ public final class PackageUpdate {
         script =
             new UpdateScript(
                 directory, new PackageFailure(next.image(), manager, system::hasMounted), warn);
-        if (!install(version, script, request, progress)) {
+        if (!plan(version, script, request, progress)) {
           return new UpdateResult(script.pending(), script.keptBack(), null);
         }
+        account = ChangeAccount.ofUpdate(library, trees, version);
+        account.unlock(system.files());
+        if (!install(version, script, progress)) {
+          return new UpdateResult(script.pending(), script.keptBack(), null);
+        }
+        List<String> names = script.pending().stream().map(each -> each.split(" ", 2)[0]).toList();
+        account.restore(system.files(), names, warn);
         hostKeys.restore(warn);
         hidden.requireUnchanged();
         modules.requireInNewKernels(null);
         system.requireBootable();
         system.relabel(warn);
+        account.lock(system.files());
       } finally {
         system.requireNoLostWrites();
       }
       guard.requireStillBootable();
       CheckInResult result = next.commit(live, request.commit().apply(script.pending()), progress);
       if (result != null) {
+        recordConflicts(account, result, warn);
         result.notes().forEach(warn);
         new NewIdentity(library).warnings(result).forEach(progress::note);
       }
@@ -121,16 +137,30 @@ public final class PackageUpdate {
     }
   }
 
-  /** Returns whether any package was changed. */
-  private static boolean install(
+  private void recordConflicts(ChangeAccount account, CheckInResult result, Consumer<String> warn)
+      throws IOException {
+    ImageReference created = new ImageReference(result.image(), result.version());
+    List<String> open = Conflict.openPaths(account.check(created, warn));
+    if (!open.isEmpty()) {
+      library
+          .releases()
+          .record(created, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
+    }
+  }
+
+  /** Returns whether there is anything to install. */
+  private static boolean plan(
       ImageReference version, UpdateScript script, UpdateRequest request, Progress progress)
       throws IOException {
     progress.begin("checking " + version + " for updates", -1);
     script.plan();
     progress.end();
-    if (script.pending().isEmpty() || !request.proceeds().apply(script.pending())) {
-      return false;
-    }
+    return !script.pending().isEmpty() && request.proceeds().apply(script.pending());
+  }
+
+  /** Returns whether any package was changed. */
+  private static boolean install(ImageReference version, UpdateScript script, Progress progress)
+      throws IOException {
     progress.begin("installing updates in " + version, -1);
     script.upgrade();
     progress.end();

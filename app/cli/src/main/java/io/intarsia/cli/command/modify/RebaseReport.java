@@ -133,7 +133,8 @@ final class RebaseReport {
       text.print("    ").name(each.path());
       text.print(each.records().isEmpty() ? "" : " (" + String.join(", ", each.records()) + ")");
       String versions = versions(each.common(), each.ours(), each.theirs());
-      text.line("  " + versions + ": " + outcome(each.resolution(), "kept ours"));
+      String unresolved = each.isKept() ? "kept ours" : "changed by a package";
+      text.line("  " + versions + ": " + outcome(each.resolution(), unresolved));
     }
     if (version == null) {
       text.line("dry run: no version was created");

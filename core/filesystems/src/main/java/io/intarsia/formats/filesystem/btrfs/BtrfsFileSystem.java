@@ -145,6 +145,13 @@ public final class BtrfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public int locks(Inode inode) throws IOException {
+    long flags = InodeNumber.of(inode.number()).placeholder() ? 0 : inodes.flags(inode.number());
+    return ((flags & BtrfsLayout.INODE_IMMUTABLE) == 0 ? 0 : IMMUTABLE)
+        | ((flags & BtrfsLayout.INODE_APPEND) == 0 ? 0 : APPEND_ONLY);
+  }
+
+  @Override
   public List<Xattr> xattrs(Inode inode) throws IOException {
     InodeNumber number = InodeNumber.of(inode.number());
     return number.placeholder() ? List.of() : XattrReader.list(volume, subvolumes, number);

@@ -130,6 +130,8 @@ final class BtrfsLayout {
   static final int INODE_RDEV = 56;
   static final int INODE_FLAGS = 64;
   static final int INODE_NODATASUM = 1;
+  static final int INODE_IMMUTABLE = 1 << 6;
+  static final int INODE_APPEND = 1 << 7;
   static final int INODE_MTIME = 136;
   static final int INODE_OTIME = 148;
   static final int INODE_ITEM_SIZE = 160;

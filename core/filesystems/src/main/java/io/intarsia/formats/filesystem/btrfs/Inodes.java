@@ -65,8 +65,12 @@ final class Inodes {
   }
 
   boolean hasDataChecksums(long number) throws IOException {
+    return (flags(number) & INODE_NODATASUM) == 0;
+  }
+
+  long flags(long number) throws IOException {
     Cursor cursor = item(number, InodeNumber.of(number));
-    return (LittleEndian.i64(cursor.bytes(), cursor.dataAt() + INODE_FLAGS) & INODE_NODATASUM) == 0;
+    return LittleEndian.i64(cursor.bytes(), cursor.dataAt() + INODE_FLAGS);
   }
 
   private Cursor item(long number, InodeNumber name) throws IOException {

@@ -224,6 +224,11 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public int locks(Inode inode) throws IOException {
+    return volume.namedInode(inode.number()).flags() & (IMMUTABLE | APPEND_ONLY);
+  }
+
+  @Override
   public List<Xattr> xattrs(Inode inode) throws IOException {
     return new XattrReader(volume, volume.namedInode(inode.number())).list();
   }

@@ -87,7 +87,11 @@ record RawInode(
   }
 
   boolean isRealtime() {
-    return (BigEndian.u16(bytes, DI_FLAGS) & DIFLAG_REALTIME) != 0;
+    return has(DIFLAG_REALTIME);
+  }
+
+  boolean has(int flag) {
+    return (BigEndian.u16(bytes, DI_FLAGS) & flag) != 0;
   }
 
   /** Whether it is in the metadata directory tree, which holds quotas and realtime structures. */

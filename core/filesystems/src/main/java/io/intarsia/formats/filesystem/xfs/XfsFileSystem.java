@@ -163,6 +163,13 @@ public final class XfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public int locks(Inode inode) throws IOException {
+    RawInode raw = volume.inode(inode.number());
+    return (raw.has(XfsLayout.DIFLAG_IMMUTABLE) ? IMMUTABLE : 0)
+        | (raw.has(XfsLayout.DIFLAG_APPEND) ? APPEND_ONLY : 0);
+  }
+
+  @Override
   public List<Xattr> xattrs(Inode inode) throws IOException {
     return XattrReader.list(volume, volume.inode(inode.number()));
   }

@@ -96,6 +96,8 @@ final class XfsLayout {
   static final int DI_LITERAL_V3 = 176;
 
   static final int DIFLAG_REALTIME = 0x1;
+  static final int DIFLAG_IMMUTABLE = 0x8;
+  static final int DIFLAG_APPEND = 0x10;
   static final long DIFLAG2_REFLINK = 0x2;
   static final long DIFLAG2_BIGTIME = 0x8;
   static final long DIFLAG2_NREXT64 = 0x10;

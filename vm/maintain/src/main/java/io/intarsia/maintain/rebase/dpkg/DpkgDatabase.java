@@ -92,9 +92,13 @@ public final class DpkgDatabase {
     if (pkg == null) {
       return null;
     }
-    String sums = files.read(INFO + "/" + infoFilePrefix(pkg) + ".md5sums");
+    String sums = md5sums(pkg);
     return new PackageBuild(
         pkg.version(), "", pkg.header(), sums.isEmpty() ? "" : DpkgFiles.md5(sums));
+  }
+
+  String md5sums(DpkgPackage pkg) throws IOException {
+    return files.read(INFO + "/" + infoFilePrefix(pkg) + ".md5sums");
   }
 
   /** Whether a package has this selection, such as {@code install} or {@code hold}. */

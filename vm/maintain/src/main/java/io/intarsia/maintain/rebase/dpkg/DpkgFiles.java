@@ -23,9 +23,6 @@ final class DpkgFiles implements PackageFiles {
   /** Every packaged file, and whether it is left to dpkg. */
   private final Map<String, Boolean> managedByDpkg = new HashMap<>();
 
-  /** The files of packages that were installed or upgraded in the image itself. */
-  private final Set<String> installedInImage = new HashSet<>();
-
   /** The MD5, as shipped, of the conffiles of packages to be upgraded. */
   private final Map<String, String> ourDefaults = new HashMap<>();
 
@@ -49,9 +46,6 @@ final class DpkgFiles implements PackageFiles {
             shared.remove(path); // the image's dpkg excluded it from this version
           }
         }
-      }
-      if (!choice.isInherited(key)) {
-        installedInImage.addAll(our);
       }
       put(our, shared);
       put(their, shared);
@@ -90,16 +84,6 @@ final class DpkgFiles implements PackageFiles {
   @Override
   public boolean has(String path) {
     return managedByDpkg.containsKey(path);
-  }
-
-  @Override
-  public boolean isUnpacked(String path) {
-    return managedByDpkg.getOrDefault(path, false);
-  }
-
-  @Override
-  public boolean isFromPackageManager(String path) {
-    return installedInImage.contains(path);
   }
 
   @Override

@@ -6,12 +6,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path that the image and its base changed differently. Each of the three versions is null if the
- * file does not exist in it.
+ * A path that the image and its base changed differently, or whose change a package undid. Each of
+ * the three versions is null if the file does not exist in it.
  *
  * @param path absolute, as raw bytes
  * @param records the conflicting keys in a record file; otherwise empty
- * @param resolution null if unresolved, in which case the image's file is kept
+ * @param resolution null if unresolved
+ * @param isKept whether the image's file is still there if the conflict is unresolved
  */
 public record Conflict(
     byte[] path,
@@ -19,7 +20,8 @@ public record Conflict(
     @Nullable String ours,
     @Nullable String theirs,
     Set<String> records,
-    @Nullable Resolution resolution) {
+    @Nullable Resolution resolution,
+    boolean isKept) {
   public Conflict {
     records = Set.copyOf(records);
   }

@@ -20,12 +20,6 @@ public interface PackageFiles {
   /** Whether the path belongs to any package. */
   boolean has(String path);
 
-  /** Whether an upgrade may unpack or delete a package's file at the path. */
-  boolean isUnpacked(String path);
-
-  /** Whether the image's package manager wrote the image's file, rather than its administrator. */
-  boolean isFromPackageManager(String path) throws IOException;
-
   /** Decides on a path that differs between the image and the new base. */
   Choice choose(
       String path,

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /** The files that snapd manages. They must match its state file, so they are merged as one. */
-final class Snaps {
+public final class Snaps {
   private static final String STATE = "/var/lib/snapd/state.json";
 
   private static final Pattern FILES =
@@ -22,7 +22,7 @@ final class Snaps {
   }
 
   /** Whether snapd manages this path and everything below it. */
-  static boolean isManaged(String path) {
+  public static boolean isManaged(String path) {
     return FILES.matcher(path).matches();
   }
 }

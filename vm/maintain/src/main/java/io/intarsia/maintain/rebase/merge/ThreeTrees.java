@@ -1,7 +1,6 @@
 package io.intarsia.maintain.rebase.merge;
 
 import io.intarsia.library.Library;
-import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.maintain.rebase.files.SystemFiles;
@@ -9,9 +8,6 @@ import io.intarsia.maintain.rebase.identity.BaseTranslation;
 import io.intarsia.maintain.rebase.layout.GuestSystem;
 import io.intarsia.maintain.rebase.layout.GuestVolume;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). Both
@@ -84,41 +80,6 @@ public record ThreeTrees(
   public boolean willHave(String program) throws IOException {
     boolean has = ourSystem.hasProgram(program);
     return has == commonSystem.hasProgram(program) ? theirSystem.hasProgram(program) : has;
-  }
-
-  /** The files of another version, which stay readable until this is closed. */
-  public SystemFiles files(ImageReference version) throws IOException {
-    return GuestSystem.open(library, open, version, ourSystem.layout()).files();
-  }
-
-  /** The remaining conflicts, ignoring files that were regenerated in {@code result}. */
-  public List<Conflict> conflicts(
-      List<PathConflict> planned, SystemFiles result, Conflict.@Nullable Resolution resolution)
-      throws IOException {
-    List<Conflict> conflicts = new ArrayList<>();
-    for (PathConflict conflict : planned) {
-      String path = conflict.path();
-      boolean isDecided = conflict.winner() != null;
-      if (isDecided || !conflict.records().isEmpty() || isKept(path, result)) {
-        conflicts.add(
-            new Conflict(
-                SystemFiles.bytes(path),
-                name(commonSystem, path),
-                name(ourSystem, path),
-                name(theirSystem, path),
-                conflict.records(),
-                isDecided ? conflict.winner() : resolution));
-      }
-    }
-    return conflicts;
-  }
-
-  private boolean isKept(String path, SystemFiles result) throws IOException {
-    return EntryDifference.equalsIgnoringTimes(ourFiles().stored(path), result.stored(path));
-  }
-
-  private static @Nullable String name(GuestSystem system, String path) throws IOException {
-    return system.files().find(path) == null ? null : system.version().toString();
   }
 
   @Override

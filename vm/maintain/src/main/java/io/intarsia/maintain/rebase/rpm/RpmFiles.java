@@ -34,10 +34,6 @@ final class RpmFiles implements PackageFiles {
   /** Files that scriptlets or programs generate, and that therefore never conflict. */
   private final Set<String> ghosts = new HashSet<>();
 
-  /** Files whose content a package ships and no scriptlet rewrites. */
-  private final Set<String> unpacked = new HashSet<>();
-
-  private final Map<String, RpmFile> ourFiles = new HashMap<>();
   private final Map<String, RpmFile> ourConfiguration = new HashMap<>();
 
   /** The configuration files of the base's packages that the image has or will get. */
@@ -59,9 +55,6 @@ final class RpmFiles implements PackageFiles {
     }
     for (RpmPackage each : choice.ours().packages().values()) {
       ourConfiguration.putAll(configuration(choice.ours(), each));
-      for (RpmFile file : each.files()) {
-        ourFiles.put(choice.ours().locate(file), file);
-      }
     }
     for (RpmPackage each : choice.theirs().packages().values()) {
       if (choice.ours().has(each)) {
@@ -85,9 +78,6 @@ final class RpmFiles implements PackageFiles {
       managed.merge(path, file.isGhost() ? isMissingFromBase : differs, Boolean::logicalOr);
       if (file.isGhost() && !file.isConfiguration()) {
         ghosts.add(path);
-      }
-      if (differs && !file.isGhost() && (file.isVerified() || !file.isRegular())) {
-        unpacked.add(path);
       }
       if (isChangedInBase) {
         kernels.notice(path);
@@ -125,18 +115,6 @@ final class RpmFiles implements PackageFiles {
     return ourConfiguration.containsKey(path)
         && choice.ours().files().find(path) == null
         && choice.common().files().find(path) != null;
-  }
-
-  @Override
-  public boolean isUnpacked(String path) {
-    return unpacked.contains(path);
-  }
-
-  @Override
-  public boolean isFromPackageManager(String path) throws IOException {
-    RpmFile shipped = ourFiles.get(path);
-    return STATE.matcher(path).matches()
-        || (shipped != null && !shipped.isGhost() && choice.ours().isPristine(shipped));
   }
 
   @Override
