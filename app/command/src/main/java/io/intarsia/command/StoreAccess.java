@@ -213,16 +213,6 @@ public final class StoreAccess {
   }
 
   LibraryServices open() throws IOException {
-    return open(false);
-  }
-
-  /** Opens the store for a command that brings data into it, which must not become plain text. */
-  public LibraryServices openForNewData() throws IOException {
-    // The nightly job notices a replaced store itself, and may have the key for its off-site copy.
-    return open(!program.isNightlyStep());
-  }
-
-  private LibraryServices open(boolean refusesPlainStore) throws IOException {
     if (context != null) {
       return context.library();
     }
@@ -234,16 +224,10 @@ public final class StoreAccess {
       return open(server);
     }
     StoreBackend place = place();
-    if ((!keyFile.isAbsent() || keys(null).isConfigured()) && isUnencrypted(place)) {
-      String plain = (place.isMirror() ? place.name() : place.directory()) + " is not encrypted";
-      if (!keyFile.isAbsent()) {
-        throw new KeyException(plain + "; omit --key-file");
-      }
-      plain += ", but $INTARSIA_KEY_COMMAND is set; if it is the right store, unset the variable";
-      if (refusesPlainStore) {
-        throw new KeyException(plain);
-      }
-      program.note(plain);
+    if (!keyFile.isAbsent() && isUnencrypted(place)) {
+      throw new KeyException(
+          (place.isMirror() ? place.name() : place.directory())
+              + " is not encrypted; omit --key-file");
     }
     try {
       return LocalServices.of(Libraries.open(place, keys(), Principal.ofProcess()));
@@ -354,7 +338,7 @@ public final class StoreAccess {
    * commands: any other store that is missing may be on a file system that is not mounted.
    */
   public LibraryServices openOrCreateDefault() throws IOException {
-    return chosen().source() == null ? openOrCreate(null) : openForNewData();
+    return chosen().source() == null ? openOrCreate(null) : open();
   }
 
   /**
@@ -386,7 +370,7 @@ public final class StoreAccess {
         return open(); // a concurrent check-in created it, or the header is lost
       }
     }
-    return openForNewData();
+    return open();
   }
 
   /**

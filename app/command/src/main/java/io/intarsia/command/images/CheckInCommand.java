@@ -174,7 +174,7 @@ public class CheckInCommand extends LibraryCommand {
             && Files.exists(input)
             && Files.isSameFile(key, input),
         "standard input cannot supply both the key and the disk; use another --key-file");
-    return backing.isAbsent() ? stores.openOrCreate(request()) : stores.openForNewData();
+    return backing.isAbsent() ? stores.openOrCreate(request()) : super.open();
   }
 
   private CheckInRequest request() throws IOException {

@@ -52,25 +52,6 @@ class StoreCreationTest {
     assertThat(home.resolve(".intarsia")).doesNotExist();
   }
 
-  @Test
-  void anUnencryptedStoreGetsNoDiskWhileAKeyIsConfigured() {
-    Run.good(home, "init");
-    Map<String, String> environment =
-        Map.of("HOME", home.toString(), "INTARSIA_KEY_COMMAND", "echo correct horse battery");
-    String message = "is not encrypted, but $INTARSIA_KEY_COMMAND is set";
-    for (Run run :
-        List.of(
-            Run.in(environment, false, "checkin", disk, "disk"),
-            Run.in(environment, false, "backup", "--all", "--connect", "test:///default"))) {
-      assertThat(run.status()).isEqualTo(1);
-      assertThat(run.err()).contains(message);
-    }
-    Run list = Run.in(environment, false, "-q", "list");
-    assertThat(list.status()).isZero();
-    assertThat(list.err()).contains(message);
-    assertThat(Run.json(home, "list")).isEmpty();
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"sam@nas:/x", "nas:", "s3:bucket/x", "sftp://nas/x", "\\\\nas\\x"})
   void rejectsARemoteAddressAsADirectory(String address) {
