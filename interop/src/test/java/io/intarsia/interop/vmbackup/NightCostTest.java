@@ -300,7 +300,10 @@ class NightCostTest {
   private void makeDisks(Guest guest, int scale) throws IOException {
     Path disk = directory.resolve("disk");
     Tool.script(directory, "rm -f disk; truncate -s 160M disk; " + guest.format + " disk");
-    String options = "loop,noatime" + guest.options;
+    // By default, btrfs discards free blocks in the background, which would add to the night's
+    // change.
+    String discard = guest.format.equals(BTRFS) ? ",nodiscard" : "";
+    String options = "loop,noatime" + discard + guest.options;
     String functions =
         "N=%d; many() { python3 -S %s/features.py $1 $(($2 * N)); }; ".formatted(scale, directory);
     String fill = functions + FIRST + guest.fill;
