@@ -17,7 +17,7 @@ public interface KeySource {
   Secret secret() throws IOException;
 
   /**
-   * Obtains the key anew, because the store no longer accepts it: reads the key file or runs the
+   * Obtains the key again, because the store no longer accepts it: reads the key file or runs the
    * key command again, but never prompts. Null if that is impossible, as for a pipe.
    */
   default @Nullable Secret reread() throws IOException {
