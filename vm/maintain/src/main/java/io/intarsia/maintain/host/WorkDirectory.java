@@ -28,7 +28,7 @@ import java.util.Set;
  *
  * <pre>
  * /run/intarsia-mounts/  only for root; other users have it elsewhere
- *   lock                 held while a directory is created or cleaned
+ *   lock                 held while a directory is created, cleaned or removed
  *   123456.scratch       the path of a directory for large files, if there is one
  *   123456/
  *     lock               held while the image is in use
@@ -80,7 +80,7 @@ public final class WorkDirectory implements AutoCloseable {
       try {
         HostProgram.run(List.of("mount", "--bind", "--make-shared", "--", name, name));
       } catch (LibraryException e) {
-        close();
+        remove();
         throw new MountDeniedException(true, e);
       }
     }
@@ -205,13 +205,27 @@ public final class WorkDirectory implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    synchronized (OURS) {
-      for (Mounted mounted : HostMounts.below(path)) {
+    for (Mounted mounted : HostMounts.below(path)) {
+      if (!mounted.directory().equals(path)) {
         HostMounts.unmount(mounted.directory());
       }
-      delete(path);
-      OURS.remove(path);
-      lock.close();
     }
+    synchronized (OURS) {
+      try (FileChannel channel = openLock(HostUser.runtimeDirectory());
+          FileLock _ = channel.lock()) {
+        remove();
+      }
+    }
+  }
+
+  /** Needs the parent's lock, because other processes open the files here while they clean. */
+  private void remove() throws IOException {
+    // Only the bind mount is left. A child of such a process may still hold a file open in it.
+    for (Mounted mounted : HostMounts.below(path)) {
+      HostMounts.detach(mounted.directory());
+    }
+    delete(path);
+    OURS.remove(path);
+    lock.close();
   }
 }
