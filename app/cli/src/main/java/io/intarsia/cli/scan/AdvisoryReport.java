@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.packages.advisory.Feed;
 import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.Suppression;

@@ -1,6 +1,5 @@
 package io.intarsia.cli.scan;
 
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.terminal.Shortening;
@@ -8,8 +7,8 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.scan.ScanOutcome;
-import io.intarsia.packages.advisory.Severity;
+import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.scan.VersionScan.Vulnerability;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,34 +23,6 @@ public final class VersionScanner implements Closeable {
   private final FindingFilter filter;
 
   /**
-   * One advisory for one installed package.
-   *
-   * @param description one line for people
-   */
-  public record Vulnerability(Severity severity, boolean isFixable, String description) {}
-
-  /**
-   * What a scan has found.
-   *
-   * @param findings those that passed the filter, the most urgent first
-   * @param gaps why the scan is incomplete, apart from a distribution for which no feed exists
-   * @param feedProblems the stale, missing and unreadable advisories, which a download can fix
-   * @param warnings for the user, such as about a release past its end of life
-   * @param outcome the summary that the store records
-   */
-  public record Result(
-      List<Vulnerability> findings,
-      List<String> gaps,
-      List<String> feedProblems,
-      List<String> warnings,
-      ScanOutcome outcome,
-      VersionStatus.Scan counts) {
-    public boolean passesGates() {
-      return gaps.isEmpty();
-    }
-  }
-
-  /**
    * @param advisories files or directories; empty to download the feeds that the versions need
    */
   public VersionScanner(Intarsia program, List<Path> advisories, FindingFilter filter) {
@@ -63,7 +34,7 @@ public final class VersionScanner implements Closeable {
   /**
    * Fails if a feed that this version needs is unavailable. Other versions can still be scanned.
    */
-  public Result scan(LibraryServices library, ImageReference version) throws IOException {
+  public VersionScan scan(LibraryServices library, ImageReference version) throws IOException {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
@@ -73,7 +44,7 @@ public final class VersionScanner implements Closeable {
     report.gaps.stream()
         .filter(gap -> !gap.file().isEmpty())
         .forEach(gap -> feedProblems.add(gap.file() + ": " + gap.reason()));
-    return new Result(
+    return new VersionScan(
         report.reported.stream().map(VersionScanner::vulnerability).toList(),
         report.gaps.stream()
             .filter(gap -> !gap.isTolerated())

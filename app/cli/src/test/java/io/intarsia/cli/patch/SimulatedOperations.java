@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -12,6 +11,8 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.maintain.patch.PatchOperations;
+import io.intarsia.maintain.scan.VersionScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -185,12 +186,12 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   @Override
-  public VersionScanner.Result scan(ImageReference version) throws IOException {
+  public VersionScan scan(ImageReference version) throws IOException {
     List<String> found = lines(pending(read(version)));
     var counts =
         new VersionStatus.Scan(
             true, found.size(), new VersionStatus.Fixable(0, found.size(), 0, 0, 0), null);
-    return new VersionScanner.Result(
+    return new VersionScan(
         List.of(),
         feedProblems,
         feedProblems,
@@ -212,5 +213,10 @@ final class SimulatedOperations implements PatchOperations {
         reportsServices,
         packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
         null);
+  }
+
+  @Override
+  public String message(IOException error) {
+    return String.valueOf(error.getMessage());
   }
 }

@@ -11,6 +11,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;

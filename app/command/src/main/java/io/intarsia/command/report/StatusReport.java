@@ -8,6 +8,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
+import io.intarsia.library.status.ShortList;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the status of a version. */
 public final class StatusReport {
-  private static final int SHOWN_NAMES = 5;
-
   private StatusReport() {}
 
   /** Adds the key {@code status}. */
@@ -98,7 +97,9 @@ public final class StatusReport {
     VersionStatus.Conflicts conflicts = status.conflicts();
     if (conflicts != null) {
       text.pair(
-          width, "conflicts", signed(names(conflicts.paths(), conflicts.count()), conflicts.by()));
+          width,
+          "conflicts",
+          signed(ShortList.of(conflicts.paths(), conflicts.count()), conflicts.by()));
     }
     VersionStatus.PatchProblem problem = status.patchProblem();
     if (problem != null && !problem.text().isEmpty()) {
@@ -121,18 +122,11 @@ public final class StatusReport {
     List<String> failed = boot.failedServices();
     String outcome = boot.result().word() + ": " + boot.reason();
     if (!failed.isEmpty()) {
-      return outcome + "; failed services: " + names(failed, failed.size());
+      return outcome + "; failed services: " + ShortList.of(failed);
     }
     return boot.result() == VersionStatus.Boot.Result.PASSED && !boot.knowsServices()
         ? outcome + "; the state of its services is unknown"
         : outcome;
-  }
-
-  /** The first few of {@code count} names. */
-  public static String names(List<String> names, int count) {
-    List<String> shown = names.stream().limit(SHOWN_NAMES).toList();
-    return String.join(", ", shown)
-        + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
   }
 
   private static String signed(String text, @Nullable RecordAuthor by) {
@@ -167,6 +161,6 @@ public final class StatusReport {
       return Optional.of("failed its boot test: " + boot.reason());
     }
     return Optional.ofNullable(conflicts)
-        .map(open -> "has unresolved conflicts: " + names(open.paths(), open.count()));
+        .map(open -> "has unresolved conflicts: " + ShortList.of(open.paths(), open.count()));
   }
 }

@@ -5,6 +5,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ShortList;
 import io.intarsia.server.page.Mark.Command;
 import io.intarsia.server.page.Mark.Level;
 import io.intarsia.server.page.Mark.Link;
@@ -43,7 +44,7 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
           Level.PROBLEM,
           subject + text,
           "The rebase that made %s could not merge %s."
-              .formatted(version, StatusReport.names(conflicts.paths(), conflicts.count())),
+              .formatted(version, ShortList.of(conflicts.paths(), conflicts.count())),
           conflicts.by(),
           List.of(Link.manual("Resolving conflicts", "guides/rebase.md", "conflicts")));
     }

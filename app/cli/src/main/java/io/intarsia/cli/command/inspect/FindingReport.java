@@ -1,6 +1,5 @@
 package io.intarsia.cli.command.inspect;
 
-import io.intarsia.cli.scan.ScanSummary;
 import io.intarsia.command.inspect.SearchCommand;
 import io.intarsia.command.report.SearchReport;
 import io.intarsia.command.terminal.JsonOutput;
@@ -11,6 +10,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.SearchHit;
+import io.intarsia.maintain.scan.ScanSummary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -10,27 +10,29 @@ import io.intarsia.cli.command.images.LastDownload;
 import io.intarsia.cli.command.images.RefreshCommand;
 import io.intarsia.cli.command.images.TrustedSources;
 import io.intarsia.cli.command.images.UrlCheckIn;
-import io.intarsia.cli.patch.PatchOperations;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ShortList;
 import io.intarsia.live.CommitRequest;
+import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
 import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,18 +151,16 @@ final class HostPatchOperations implements PatchOperations {
     List<String> kept = result.keptBack();
     if (!kept.isEmpty()) {
       program.note(
-          version
-              + ": a hold or a dependency prevents the update of "
-              + StatusReport.names(kept, kept.size()));
+          version + ": a hold or a dependency prevents the update of " + ShortList.of(kept));
     }
     return new Upgraded(
         result.pending(), result.version() == null ? null : reference(result.version()));
   }
 
   @Override
-  public VersionScanner.Result scan(ImageReference version) throws IOException {
+  public VersionScan scan(ImageReference version) throws IOException {
     program.hint("scanning " + version);
-    VersionScanner.Result result = scanner.scan(library, version);
+    VersionScan result = scanner.scan(library, version);
     result.warnings().forEach(this::warnOnce);
     return result;
   }
@@ -179,6 +179,11 @@ final class HostPatchOperations implements PatchOperations {
       }
     }
     return result.summary();
+  }
+
+  @Override
+  public String message(IOException error) {
+    return Failure.of(error).message();
   }
 
   private static ImageReference reference(CheckInResult created) throws LibraryException {

@@ -9,13 +9,14 @@ import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Mirror;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.scan.VersionScanner;
-import io.intarsia.cli.scan.VersionScanner.Vulnerability;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.scan.VersionScan.Vulnerability;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -235,7 +236,7 @@ class AdvisoryDownloadTest {
         assertThatThrownBy(() -> scanner.scan(library, new ImageReference("rocky", 1)))
             .hasMessageContaining("no advisories for Rocky Linux");
       }
-      VersionScanner.Result web = scanner.scan(library, new ImageReference("web", 1));
+      VersionScan web = scanner.scan(library, new ImageReference("web", 1));
       assertThat(web.passesGates()).isTrue();
       assertThat(web.findings())
           .extracting(each -> each.description().split(" ", -1)[2], Vulnerability::isFixable)

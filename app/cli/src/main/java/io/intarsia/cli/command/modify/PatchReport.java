@@ -1,4 +1,4 @@
-package io.intarsia.cli.patch;
+package io.intarsia.cli.command.modify;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.maintain.patch.PatchOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +17,12 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the outcomes of a run. */
-public final class PatchReport {
+final class PatchReport {
   private static final String NONE = "-";
 
   private PatchReport() {}
 
-  public static void json(JsonOutput json, PatchOutcome outcome) {
+  static void json(JsonOutput json, PatchOutcome outcome) {
     json.object()
         .put("image", outcome.from().name())
         .putOptional("from", number(outcome.from().version()))
@@ -40,7 +41,7 @@ public final class PatchReport {
   }
 
   /** The remarks come first, so that the output ends with the table. */
-  public static void text(TextOutput text, List<PatchOutcome> outcomes) throws IOException {
+  static void text(TextOutput text, List<PatchOutcome> outcomes) throws IOException {
     List<String> remarks = outcomes.stream().flatMap(each -> remarks(each).stream()).toList();
     for (String remark : remarks) {
       text.line(MessageLine.of(remark));

@@ -1,4 +1,4 @@
-package io.intarsia.cli.scan;
+package io.intarsia.maintain.scan;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
@@ -30,16 +30,16 @@ public final class ScanSummary {
     incomplete = unexamined.stream().map(Unexamined::version).collect(Collectors.toSet());
   }
 
-  public void add(VersionScanner.Result result) {
+  public void add(VersionScan result) {
     add(result.outcome());
     add(result.outcome().version(), result.counts());
   }
 
-  void add(ImageReference version, VersionStatus.Scan scan) {
+  public void add(ImageReference version, VersionStatus.Scan scan) {
     counts.add(new ReleaseService.Report(version, VersionStatus.of(scan)));
   }
 
-  void add(ScanOutcome outcome) {
+  public void add(ScanOutcome outcome) {
     outcomes.put(outcome.version(), outcome);
   }
 

@@ -1,4 +1,4 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.packages.advisory.Severity;
 import org.jspecify.annotations.Nullable;

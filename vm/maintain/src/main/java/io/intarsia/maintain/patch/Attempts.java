@@ -1,12 +1,13 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.remote.download.Checksum;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -51,7 +52,12 @@ final class Attempts {
   }
 
   private static long hash(String change) {
-    return HexFormat.fromHexDigitsToLong(Checksum.ofText(change), 0, 16);
+    return HexFormat.fromHexDigitsToLong(digest(change), 0, 16);
+  }
+
+  static String digest(String text) {
+    return HexFormat.of()
+        .formatHex(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   static boolean isStep(VersionSummary version, PatchStep.Kind kind) {

@@ -1,9 +1,9 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.maintain.scan.VersionScan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -52,10 +52,13 @@ public interface PatchOperations {
   Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
       throws IOException;
 
-  VersionScanner.Result scan(ImageReference version) throws IOException;
+  VersionScan scan(ImageReference version) throws IOException;
 
   /**
    * @param test a shell command to run in the guest, or null
    */
   VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException;
+
+  /** The text of an error for the user, without passwords. */
+  String message(IOException error);
 }

@@ -1,11 +1,8 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.cli.patch.PatchOutcome.Result;
-import io.intarsia.cli.scan.ScanSummary;
-import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.compare.PackageComparison;
@@ -16,8 +13,10 @@ import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.maintain.patch.PatchOutcome.Result;
 import io.intarsia.maintain.rebase.packages.PackageFailure;
-import io.intarsia.remote.protocol.Failure;
+import io.intarsia.maintain.scan.ScanSummary;
+import io.intarsia.maintain.scan.VersionScan;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,7 +121,7 @@ public final class PatchRun {
       if (preserved.containsKey(image)) {
         return new PatchOutcome(from, null, Result.SKIPPED, preserved.get(image), null, null);
       }
-      VersionScanner.Result scan = gate.scan(from);
+      VersionScan scan = gate.scan(from);
       scans.add(scan);
       before = scan.counts();
       verdict = decide(current);
@@ -151,7 +150,9 @@ public final class PatchRun {
     }
     DebugLog.ignored("an image was not patched", error);
     String message =
-        error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
+        error instanceof IOException failure
+            ? gate.operations().message(failure)
+            : error.toString();
     List<String> lines = message.strip().lines().toList();
     lines.stream().skip(1).forEach(line -> notes.accept(image + ": " + line));
     if (lines.size() < 2) {

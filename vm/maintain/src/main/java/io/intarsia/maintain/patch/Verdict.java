@@ -1,4 +1,4 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;

@@ -1,4 +1,4 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.history.VersionSummary;
@@ -59,7 +59,7 @@ public record PatchOutcome(
     }
   }
 
-  VersionStatus after() {
+  public VersionStatus after() {
     return to == null ? VersionStatus.NONE : to.status();
   }
 }

@@ -1,16 +1,15 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.VersionStatus.PatchStep;
-import io.intarsia.cli.patch.PatchOutcome.Result;
-import io.intarsia.command.report.StatusReport;
-import io.intarsia.command.terminal.Counts;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
+import io.intarsia.library.status.ShortList;
+import io.intarsia.maintain.patch.PatchOutcome.Result;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -129,8 +128,7 @@ final class ImageUpdate {
     VersionStatus status = step(PatchStep.Kind.REBASE, List.of());
     List<String> conflicts = rebased.conflicts();
     if (!conflicts.isEmpty()) {
-      String reason =
-          "it conflicts with its new base in " + StatusReport.names(conflicts, conflicts.size());
+      String reason = "it conflicts with its new base in " + ShortList.of(conflicts);
       status =
           status
               .with(
@@ -168,9 +166,10 @@ final class ImageUpdate {
     return options.isDryRun()
         ? Verdict.without(
             Result.PENDING,
-            Counts.text(changes.size(), "package", "packages")
+            changes.size()
+                + (changes.size() == 1 ? " package" : " packages")
                 + " would change: "
-                + StatusReport.names(changes, changes.size()))
+                + ShortList.of(changes))
         : testAndRelease(
             attempts
                 .upgrade(version, changes)

@@ -1,19 +1,18 @@
-package io.intarsia.cli.patch;
+package io.intarsia.maintain.patch;
 
 import io.intarsia.boot.probe.FailedServices;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.VersionStatus.Boot;
 import io.intarsia.catalog.VersionStatus.PatchStep;
-import io.intarsia.cli.scan.ScanSummary;
-import io.intarsia.cli.scan.VersionScanner;
-import io.intarsia.command.report.StatusReport;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.library.status.ShortList;
+import io.intarsia.maintain.scan.ScanSummary;
+import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.packages.advisory.Severity;
-import io.intarsia.remote.download.Checksum;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,8 @@ record Gate(
     Consumer<String> notes,
     Map<String, Set<String>> feedProblems) {
   /** Scans a version without recording the result. */
-  VersionScanner.Result scan(ImageReference version) throws IOException {
-    VersionScanner.Result result = operations.scan(version);
+  VersionScan scan(ImageReference version) throws IOException {
+    VersionScan result = operations.scan(version);
     for (String problem : result.feedProblems()) {
       if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
         notes.accept(problem);
@@ -53,11 +52,11 @@ record Gate(
     VersionStatus.Conflicts conflicts = version.status().conflicts();
     if (conflicts != null) {
       return "its packages have undone the changes to "
-          + StatusReport.names(conflicts.paths(), conflicts.count());
+          + ShortList.of(conflicts.paths(), conflicts.count());
     }
     String objection = scanAndRecord(version.reference());
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
-    String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
+    String tests = Attempts.digest(Objects.requireNonNullElse(options.test(), ""));
     Boot boot = version.status().boot();
     boolean hasPassed =
         step.passed().equals(tests) && boot != null && boot.result() == Boot.Result.PASSED;
@@ -76,7 +75,7 @@ record Gate(
   }
 
   private @Nullable String scanAndRecord(ImageReference version) throws IOException {
-    VersionScanner.Result result = scan(version);
+    VersionScan result = scan(version);
     ScanSummary summary = new ScanSummary(List.of());
     summary.add(result);
     summary.report(library, "", notes);
@@ -87,11 +86,11 @@ record Gate(
     List<String> found =
         result.findings().stream()
             .filter(each -> each.isFixable() && each.severity().compareTo(limit) >= 0)
-            .map(VersionScanner.Vulnerability::description)
+            .map(VersionScan.Vulnerability::description)
             .distinct()
             .toList();
     if (!found.isEmpty()) {
-      return "it has fixable findings: " + StatusReport.names(found.subList(0, 1), found.size());
+      return "it has fixable findings: " + ShortList.of(found.subList(0, 1), found.size());
     }
     if (!result.feedProblems().isEmpty()) {
       // The version is not at fault, so it stays a candidate for the next run.
@@ -128,8 +127,7 @@ record Gate(
     List<String> failed = newFailures(boot, before);
     return failed.isEmpty()
         ? null
-        : "%s failed to start, unlike in %s"
-            .formatted(StatusReport.names(failed, failed.size()), current.reference());
+        : "%s failed to start, unlike in %s".formatted(ShortList.of(failed), current.reference());
   }
 
   private static List<String> newFailures(Boot boot, @Nullable Boot before) {
