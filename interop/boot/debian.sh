@@ -42,13 +42,16 @@ $command -q init
 for name in plain-bios plain-uefi cloud-bios; do $command -q checkin "$disks/$name.raw" $name; done
 # This one appears to lack systemd credentials, so the login depends on cloud-init.
 variant cloud-uefi cloud-uefi 65 <<<'rm /usr/lib/tmpfiles.d/provision.conf'
+printf '%s\n' 'PermitRootLogin no' 'AllowGroups adm' 'AllowUsers deploy' 'DenyUsers root' 'DenyGroups root' \
+  'AuthenticationMethods publickey,password' 'ForceCommand /bin/false' >hardening
+variant hardened plain-bios 1 <<<$'cd /etc/ssh/sshd_config.d\nwrite hardening hardening.conf'
 printf 'UUID=00000000-0000-0000-0000-00000000dead /srv ext4 x-systemd.device-timeout=5 0 2\n' >fstab
 variant bad-fstab cloud-bios 1 <<<$'cd /etc\nrm fstab\nwrite fstab fstab'
 dd status=none conv=notrunc if=/dev/zero of=variant.raw bs=440 count=1
 $command -q checkin variant.raw no-loader
 
 expect 7 "" $command run plain-bios --no-network --rm -- 'exit 7' </dev/null &
-expect 0 "uid=0" $command run plain-bios --no-network --rm -- id </dev/null
+expect 0 "uid=0" $command run hardened --no-network --rm -- id </dev/null
 wait $! || fail "two runs did not work side by side"
 expect 0 /dev/pts/ script -qec "$command run plain-uefi --no-network --rm" /dev/null <<<'tty; exit'
 expect 255 "the session ended" $command run cloud-bios --no-network --rm -- 'reboot -f' </dev/null

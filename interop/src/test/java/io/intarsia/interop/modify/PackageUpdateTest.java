@@ -18,6 +18,7 @@ import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
@@ -179,6 +180,7 @@ class PackageUpdateTest {
     mirror.publish("app", "2");
 
     assertThatThrownBy(() -> update("base", true))
+        .isInstanceOf(BadChangeException.class)
         .hasMessageContainingAll("would not see the new /opt/app", "LABEL=apps at /opt");
     assertThat(cli.json("versions", "base")).hasSize(1);
   }
@@ -195,7 +197,9 @@ class PackageUpdateTest {
     cli.good("checkin", disk, "gpu", "--derived-from", "base");
     String reason = "6.1.0-2-amd64 lacks modules that 6.1.0-1-amd64 has: gpu";
 
-    assertThatThrownBy(() -> update("gpu", true)).hasMessageContaining(reason);
+    assertThatThrownBy(() -> update("gpu", true))
+        .isInstanceOf(BadChangeException.class)
+        .hasMessageContaining(reason);
     update("base", true);
     cli.refused(reason, "rebase", "gpu", "--onto", "base");
 

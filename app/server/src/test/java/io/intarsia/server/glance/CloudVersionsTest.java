@@ -336,6 +336,8 @@ class CloudVersionsTest {
     cloud.library.checkIn(request("plain", 8), Progress.none());
     assertThat(cloud.library.removeAllButLast(name, 1, false).versions()).isEmpty();
     assertThat(show(second)).containsEntry("hw_firmware_type", "uefi");
+    assertThat(cloud.library.inspection().cloudVersions(name).getLast().firmware())
+        .isEqualTo("uefi");
     assertThat(download(first).body()).isEqualTo(disk(1));
     assertThat(download(derived).body()).isEqualTo(disk(7));
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status {@code damaged} if its record cannot be read
  * @param used whether retention spares the version
+ * @param firmware the property {@code hw_firmware_type}; null if it is not set
  */
 public record CloudVersion(
     int version,
@@ -23,7 +24,8 @@ public record CloudVersion(
     String visibility,
     boolean hidden,
     String diskFormat,
-    boolean used) {
+    boolean used,
+    @Nullable String firmware) {
 
   /** The versions of an image that have an OpenStack ID, by number. */
   public static List<CloudVersion> all(CloudCatalog cloud, Image image) throws IOException {
@@ -34,7 +36,8 @@ public record CloudVersion(
       if (found != null) {
         all.add(of((int) number, found.image()));
       } else if (lostId != null) {
-        all.add(new CloudVersion((int) number, lostId, "", "damaged", "private", true, "", true));
+        all.add(
+            new CloudVersion((int) number, lostId, "", "damaged", "private", true, "", true, null));
       }
     }
     return all;
@@ -49,7 +52,8 @@ public record CloudVersion(
         image.visibility(),
         image.is("os_hidden"),
         Objects.toString(image.properties().get("disk_format"), ""),
-        image.has(GlanceImage.Mark.USED));
+        image.has(GlanceImage.Mark.USED),
+        Objects.toString(image.properties().get("hw_firmware_type"), null));
   }
 
   public static @Nullable CloudVersion find(List<CloudVersion> all, int number) {

@@ -1,21 +1,26 @@
 package io.intarsia.boot.login;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
-/** A time limit that started at a value of {@link System#nanoTime}. */
-public record Deadline(long startNanos, Duration limit) {
+/** A time limit that started at a value of a clock, which counts nanoseconds. */
+public record Deadline(LongSupplier clock, long startNanos, Duration limit) {
   public static Deadline after(Duration limit) {
-    return new Deadline(System.nanoTime(), limit);
+    return after(limit, System::nanoTime);
+  }
+
+  public static Deadline after(Duration limit, LongSupplier clock) {
+    return new Deadline(clock, clock.getAsLong(), limit);
   }
 
   /** Zero once it has passed. */
   public Duration remaining() {
-    Duration left = limit.minusNanos(System.nanoTime() - startNanos);
+    Duration left = limit.minusNanos(clock.getAsLong() - startNanos);
     return left.isNegative() ? Duration.ZERO : left;
   }
 
   public boolean hasPassed() {
-    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limit) >= 0;
+    return remaining().isZero();
   }
 
   /** For messages. */

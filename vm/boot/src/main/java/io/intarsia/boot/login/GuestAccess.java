@@ -91,6 +91,27 @@ final class GuestAccess {
       """;
 
   /**
+   * Lifts a hardened configuration's restrictions for root. Elsewhere, a list of users or groups
+   * would add to the guest's own, whereas here it replaces that. The block ends with its file, or
+   * must come last.
+   */
+  static final String ROOT_CONFIG =
+      """
+      Match User root
+        AllowUsers root
+        AllowGroups *
+        DenyUsers intarsia-nobody
+        DenyGroups intarsia-nobody
+        AuthenticationMethods publickey
+        PubkeyAuthentication yes
+        PermitRootLogin without-password
+        MaxAuthTries 6
+        ForceCommand none
+        ChrootDirectory none
+        PermitTTY yes
+      """;
+
+  /**
    * Without PAM, sshd refuses an account whose password is locked. With it, passwords could be
    * tried through keyboard-interactive authentication. An sshd that lacks PAM ignores the option.
    */
@@ -138,12 +159,12 @@ final class GuestAccess {
       #!/bin/sh
       mkdir -p /run/intarsia /run/intarsia-seed
       mount -o ro LABEL=CIDATA /run/intarsia-seed || exit 0
-      (cd /run/intarsia-seed && install -m 600 host-key* include root.keys sshd.conf tidy /run/intarsia/)
+      (cd /run/intarsia-seed && install -m 600 host-key* include root.keys sshd.conf user.conf tidy /run/intarsia/)
       umount /run/intarsia-seed
       config=/etc/ssh/sshd_config
       if ! { { [ ! -e $config ] || grep -qi '^Include /etc/ssh/sshd_config.d/' $config; } &&
         mkdir -p $config.d && printf '%s' >%s; }; then
-        cat /run/intarsia/sshd.conf $config >/run/intarsia/sshd_config
+        { cat /run/intarsia/sshd.conf $config; echo; cat /run/intarsia/user.conf; } >/run/intarsia/sshd_config
         mount --bind /run/intarsia/sshd_config $config
       fi
       %s
@@ -178,6 +199,7 @@ final class GuestAccess {
     files.put("root.keys", authorized + String.join("\n", request.publicKeys()) + "\n");
     files.put(
         "sshd.conf", config + (guest.hasLockedRoot() && guest.hasPamForSshd() ? USE_PAM : ""));
+    files.put("user.conf", ROOT_CONFIG);
     files.put("include", INCLUDE);
     files.put("tidy", cleanupScript(launch, guest));
     if (launch.credential()) {

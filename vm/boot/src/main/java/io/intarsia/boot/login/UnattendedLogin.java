@@ -10,7 +10,6 @@ import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,20 +81,20 @@ public final class UnattendedLogin {
   }
 
   /** Returns null once a login has worked, or else the reason why none does. */
-  public @Nullable String await(Qemu qemu, Duration timeout) throws IOException {
+  public @Nullable String await(Qemu qemu, Deadline deadline) throws IOException {
     if (plan.obstacle() != null) {
       return plan.obstacle();
     }
     if (session == null) {
       session = new Session(qemu, Ssh.of(qemu, scratch, request.timeout()), _ -> {});
     }
-    return session.awaitLogin(Deadline.after(timeout));
+    return session.awaitLogin(deadline);
   }
 
   /** After a login, runs a script. Returns the first 64 KiB of its output; null if it failed. */
-  public @Nullable String output(String script, Duration timeout) throws IOException {
+  public @Nullable String output(String script, Deadline deadline) throws IOException {
     Session open = Objects.requireNonNull(session);
-    int status = open.run("exec >&2\n" + script, Deadline.after(timeout));
+    int status = open.run("exec >&2\n" + script, deadline);
     return status == 0 ? open.ssh().errors() : null;
   }
 }

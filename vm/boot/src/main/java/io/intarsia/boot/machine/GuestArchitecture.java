@@ -43,11 +43,7 @@ final class GuestArchitecture {
     if (name == null) {
       List<String> loaders = new ArrayList<>(files.list(null, "/lib/."));
       loaders.addAll(files.list(null, "/lib64/."));
-      for (PartitionDetails partition : efiPartitions) {
-        for (String directory : List.of("/EFI/BOOT", "/EFI/Boot", "/EFI/boot", "/efi/boot")) {
-          loaders.addAll(files.list(partition.name(), directory));
-        }
-      }
+      loaders.addAll(files.fallbackLoaders(efiPartitions));
       name = ofLoaders(loaders);
     }
     return name == null ? Architecture.X86 : named(name, files.image());

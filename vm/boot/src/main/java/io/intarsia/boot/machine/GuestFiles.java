@@ -4,6 +4,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,17 @@ public record GuestFiles(LibraryServices library, ImageReference image) {
 
   boolean isWindows() throws IOException {
     return hasAny("/Windows/System32/ntoskrnl.exe");
+  }
+
+  /** The names of the files in which UEFI looks for a loader if it has no boot entry. */
+  List<String> fallbackLoaders(List<PartitionDetails> efiPartitions) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (PartitionDetails partition : efiPartitions) {
+      for (String directory : List.of("/EFI/BOOT", "/EFI/Boot", "/EFI/boot", "/efi/boot")) {
+        names.addAll(list(partition.name(), directory));
+      }
+    }
+    return names;
   }
 
   /** The names in a directory of a partition, or else of the root file system; none if missing. */

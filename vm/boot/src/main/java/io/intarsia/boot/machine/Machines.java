@@ -5,29 +5,20 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.boot.machine.Machine.Bus;
 import io.intarsia.boot.machine.Machine.Disk;
 import io.intarsia.boot.machine.Machine.Firmware;
-import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
-import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the hardware for a version: from a backup's definition, otherwise from the disk. */
 public final class Machines {
   /** Each disk may need a PCI slot. */
   private static final int MAX_DISKS = 20;
-
-  private static final int BOOT_CODE_BYTES = 440;
-  private static final Set<String> EFI_SYSTEM =
-      Set.of("c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "0xef");
-  private static final Set<String> BIOS_BOOT = Set.of("21686148-6449-6e6f-744e-656564454649");
 
   private Machines() {}
 
@@ -55,20 +46,15 @@ public final class Machines {
     }
     GuestFiles files = new GuestFiles(library, resolved);
     DiskDetails first = version.disks().getFirst();
-    Architecture architecture = GuestArchitecture.detect(files, partitions(first, EFI_SYSTEM));
+    Architecture architecture =
+        GuestArchitecture.detect(files, Firmwares.partitions(first, Firmwares.EFI_SYSTEM));
     boolean virtio = !files.isWindows();
     List<Disk> disks =
         version.disks().stream()
             .map(disk -> new Disk(virtio ? Bus.VIRTIO : Bus.SATA, Map.of(), sectorBytes(disk)))
             .toList();
     if (firmware == null) {
-      // Many cloud images support both. BIOS starts faster and needs no further package.
-      boolean bios =
-          !has(first, EFI_SYSTEM)
-              || (architecture == Architecture.X86
-                  && has(first, BIOS_BOOT)
-                  && hasBootCode(library, resolved, 0));
-      firmware = bios ? Firmware.BIOS : Firmware.UEFI;
+      firmware = Firmwares.usual(library, resolved, first, architecture);
     }
     Firmware supported = supported(firmware, architecture, resolved);
     return new Machine(resolved, architecture, supported, true, disks, 0, virtio, "", null);
@@ -94,29 +80,11 @@ public final class Machines {
       return false;
     }
     for (int disk = 0; disk < machine.disks().size(); disk++) {
-      if (hasBootCode(library, machine.image(), disk)) {
+      if (Firmwares.hasBootCode(library, machine.image(), disk)) {
         return false;
       }
     }
     return true;
-  }
-
-  /** Whether a disk's first sector has any code for a BIOS to run. */
-  private static boolean hasBootCode(LibraryServices library, ImageReference image, int disk)
-      throws IOException {
-    try (ByteSource source = library.openDisk(image, disk)) {
-      byte[] code = new byte[(int) Math.min(BOOT_CODE_BYTES, source.size())];
-      source.read(0, code, 0, code.length);
-      return !Arrays.equals(code, new byte[code.length]);
-    }
-  }
-
-  private static boolean has(DiskDetails disk, Set<String> types) {
-    return !partitions(disk, types).isEmpty();
-  }
-
-  private static List<PartitionDetails> partitions(DiskDetails disk, Set<String> types) {
-    return disk.partitions().stream().filter(each -> types.contains(each.type())).toList();
   }
 
   private static int sectorBytes(DiskDetails disk) {

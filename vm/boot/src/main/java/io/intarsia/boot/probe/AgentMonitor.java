@@ -51,11 +51,11 @@ final class AgentMonitor implements AutoCloseable {
   }
 
   /** Runs a shell script, and returns its standard output; null if it did not finish. */
-  synchronized @Nullable String output(String script, Duration timeout) throws IOException {
+  synchronized @Nullable String output(String script, Deadline deadline) throws IOException {
     String input = Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8));
     try {
       return synchronize()
-          ? execute("\"path\":\"/bin/sh\",\"input-data\":\"" + input + "\"", timeout)
+          ? execute("\"path\":\"/bin/sh\",\"input-data\":\"" + input + "\"", deadline)
           : null;
     } catch (EOFException e) {
       return null; // QEMU's monitor reports why
@@ -76,7 +76,9 @@ final class AgentMonitor implements AutoCloseable {
   private synchronized void updateState() throws IOException {
     if (synchronize()) {
       String output =
-          execute("\"path\":\"systemctl\",\"arg\":[\"is-system-running\"]", STATE_TIMEOUT);
+          execute(
+              "\"path\":\"systemctl\",\"arg\":[\"is-system-running\"]",
+              Deadline.after(STATE_TIMEOUT));
       state = output == null ? State.STARTING : parse(output);
     }
   }
@@ -93,8 +95,7 @@ final class AgentMonitor implements AutoCloseable {
   }
 
   /** Returns a program's output, which is empty if the agent refuses; null on a timeout. */
-  private @Nullable String execute(String arguments, Duration timeout) throws IOException {
-    Deadline deadline = Deadline.after(timeout);
+  private @Nullable String execute(String arguments, Deadline deadline) throws IOException {
     JsonNode started =
         agent.call("guest-exec", arguments + ",\"capture-output\":true", REPLY_TIMEOUT);
     if (started == null) {

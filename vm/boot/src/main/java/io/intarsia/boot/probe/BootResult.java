@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param image with its version number
  * @param outcome unknown if the guest gave no signal in time, or cannot be tested
  * @param reason a human-readable phrase, such as {@code login prompt}; never text from the guest
+ * @param hostFault why the host may have caused whatever went wrong, even a failed service in a
+ *     test that has passed; null if the result is the version's own
  * @param consoleLog the last MiB of the serial console, without control characters
  * @param screenshot the final screen as a PNG file; null if there is none
  * @param testOutput the last 16 KiB that the test command printed, without control characters
@@ -20,11 +22,25 @@ public record BootResult(
     ImageReference image,
     Outcome outcome,
     String reason,
+    @Nullable String hostFault,
     Duration duration,
     String consoleLog,
     byte @Nullable [] screenshot,
     FailedServices failedServices,
     String testOutput) {
+
+  BootResult withReason(String other) {
+    return new BootResult(
+        image,
+        outcome,
+        other,
+        hostFault,
+        duration,
+        consoleLog,
+        screenshot,
+        failedServices,
+        testOutput);
+  }
 
   /** What the store records of this result. */
   public VersionStatus.Boot summary() {

@@ -4,13 +4,16 @@ import io.intarsia.boot.login.Deadline;
 import io.intarsia.boot.login.RunRequest;
 import io.intarsia.boot.login.UnattendedLogin;
 import io.intarsia.boot.machine.Architecture;
+import io.intarsia.boot.machine.Firmwares;
 import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.machine.Machine;
+import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.boot.machine.Machines;
 import io.intarsia.boot.machine.UnsupportedGuestException;
 import io.intarsia.boot.qemu.BootFailure;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.ConsoleLog;
+import io.intarsia.boot.qemu.HostDelays;
 import io.intarsia.boot.qemu.Launch;
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Several tests may run at once, each on a platform thread.
  *
  * @param library one that can create live images on this host
- * @param timeout for the boot, and again for a test command
+ * @param timeout for the boot, and again for a test command, on the {@link GuestClock}
  * @param notes receives warnings
  */
 public record BootTest(
@@ -56,16 +59,53 @@ public record BootTest(
    * guest offers no way to run it.
    */
   public BootResult run(ImageReference image, @Nullable String command) throws IOException {
+    return run(image, command, options.firmware());
+  }
+
+  /**
+   * Tests a version that is to replace another. If its disk is for both BIOS and UEFI, and its boot
+   * files have changed, it must also still boot with the firmware that it does not normally get.
+   */
+  public BootResult runAfterChange(
+      ImageReference previous, ImageReference image, @Nullable String command) throws IOException {
+    BootResult usual = run(image, command);
+    if (usual.outcome() != Outcome.PASSED) {
+      return usual;
+    }
+    Firmware other =
+        Firmwares.alsoAffected(library, Machines.of(library, image, options.firmware()), previous);
+    if (other == null) {
+      return usual;
+    }
+    BootResult second = run(image, null, other);
+    if (second.outcome() == Outcome.PASSED) {
+      return usual;
+    } else if (second.hostFault() == null) {
+      BootResult before = run(previous, null, other);
+      if (before.outcome() != Outcome.PASSED && before.hostFault() == null) {
+        notes.accept("neither %s nor %s boots with %s".formatted(previous, image, other));
+        return usual;
+      } else if (before.outcome() != Outcome.PASSED) {
+        return notStarted(usual.image(), Verdict.ofHost(String.valueOf(before.hostFault())));
+      }
+    }
+    return second.withReason("with " + other + ", " + second.reason());
+  }
+
+  private BootResult run(
+      ImageReference image, @Nullable String command, @Nullable Firmware firmware)
+      throws IOException {
     Machine machine;
     try {
-      machine = Machines.of(library, image, options.firmware());
+      machine = Machines.of(library, image, firmware);
     } catch (UnsupportedGuestException e) {
       VersionSummary version = library.show(image).summary();
       ImageReference resolved = new ImageReference(version.image(), version.version());
-      return notStarted(resolved, Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+      return notStarted(resolved, Verdict.ofHost(String.valueOf(e.getMessage())));
     }
     if (Machines.lacksBootCode(library, machine)) {
-      return notStarted(machine.image(), Outcome.FAILED, "no bootable device: no boot loader");
+      return notStarted(
+          machine.image(), new Verdict(Outcome.FAILED, "no bootable device: no boot loader"));
     }
     try {
       Qemu.requireInstalled(machine);
@@ -74,7 +114,7 @@ public record BootTest(
         throw e;
       }
       // A host need not be able to emulate every guest that it stores.
-      return notStarted(machine.image(), Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+      return notStarted(machine.image(), Verdict.ofHost(String.valueOf(e.getMessage())));
     }
     try (ScratchDirectory scratch = ScratchDirectory.create();
         Clones clones = Clones.serve(library, machine, "test-boot", scratch)) {
@@ -82,9 +122,17 @@ public record BootTest(
     }
   }
 
-  private static BootResult notStarted(ImageReference image, Outcome outcome, String reason) {
+  private static BootResult notStarted(ImageReference image, Verdict verdict) {
     return new BootResult(
-        image, outcome, reason, Duration.ZERO, "", null, FailedServices.UNKNOWN, "");
+        image,
+        verdict.outcome(),
+        verdict.reason(),
+        verdict.hostFault(),
+        Duration.ZERO,
+        "",
+        null,
+        FailedServices.UNKNOWN,
+        "");
   }
 
   private BootResult boot(
@@ -95,21 +143,25 @@ public record BootTest(
     Launch launch = login.prepare(clones, notes);
     try (Qemu qemu = Qemu.start(launch, scratch, notes);
         AgentMonitor agent = new AgentMonitor(qemu.connectAgent())) {
-      long start = System.nanoTime();
-      Verdict verdict = await(qemu, agent, clones, start);
+      GuestClock clock = new GuestClock(System::nanoTime, new HostDelays(qemu)::totalNanos);
+      Deadline deadline = clock.after(timeout);
+      Verdict verdict = await(qemu, agent, clones, deadline);
       byte[] screenshot = machine.hasScreen() ? Screenshot.take(qemu, scratch) : null;
-      BootedGuest guest = new BootedGuest(qemu, agent, login);
+      BootedGuest guest = new BootedGuest(qemu, agent, login, clock);
       FailedServices failed = null;
       if (verdict.outcome() == Outcome.PASSED) {
-        failed = guest.failedServices(files.hasGuestAgent(), new Deadline(start, timeout));
+        failed = guest.failedServices(files.hasGuestAgent(), deadline);
         verdict = command == null ? verdict : guest.test(command, timeout);
       }
+      qemu.pollState(); // throws if QEMU has died, which is not the guest's fault
+      verdict = verdict.on(clones.ioError(), clones.problem(), clock.isStarved());
       String log = qemu.console().log().text();
       return new BootResult(
           machine.image(),
           verdict.outcome(),
           verdict.reason(),
-          since(start),
+          verdict.hostFault(),
+          clock.elapsed(),
           log,
           screenshot,
           failed == null ? ConsoleFailures.in(log) : failed,
@@ -117,11 +169,11 @@ public record BootTest(
     }
   }
 
-  private Verdict await(Qemu qemu, AgentMonitor monitor, Clones clones, long start)
+  private Verdict await(Qemu qemu, AgentMonitor monitor, Clones clones, Deadline deadline)
       throws IOException {
     ConsoleLog log = qemu.console().log();
     AgentMonitor.State agent = monitor.state();
-    long agentSince = start;
+    long agentSince = System.nanoTime();
     int earlierResets = 0; // a first boot may include a reboot
     BootFailure failures = new BootFailure(qemu);
     while (true) {
@@ -147,7 +199,7 @@ public record BootTest(
             : verdict;
       } else if (!runState.equals("running")) {
         return Verdict.stopped(runState);
-      } else if (since(start).compareTo(timeout) >= 0) {
+      } else if (deadline.hasPassed()) {
         return Verdict.timedOut(agent, timeout);
       }
       earlierResets = resets;

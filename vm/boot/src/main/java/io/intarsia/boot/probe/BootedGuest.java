@@ -22,27 +22,29 @@ final class BootedGuest {
   private final Qemu qemu;
   private final AgentMonitor agent;
   private final UnattendedLogin login;
+  private final GuestClock clock;
   private String testOutput = "";
 
-  BootedGuest(Qemu qemu, AgentMonitor agent, UnattendedLogin login) {
+  BootedGuest(Qemu qemu, AgentMonitor agent, UnattendedLogin login, GuestClock clock) {
     this.qemu = qemu;
     this.agent = agent;
     this.login = login;
+    this.clock = clock;
   }
 
   /** Returns null if systemd cannot be asked. */
   @Nullable FailedServices failedServices(boolean hasAgent, Deadline deadline) throws IOException {
     try {
       if (hasAgent) {
-        awaitAgent(Deadline.after(atMost(AGENT_TIME, deadline)));
+        awaitAgent(clock.after(atMost(AGENT_TIME, deadline)));
       }
-      FailedServices failed = agent.runsCommands() ? query(agent::output, deadline) : null;
+      FailedServices failed = agent.runsCommands() ? query(agentShell(), deadline) : null;
       // The second attempt is for a first boot that ends in a reboot, or restarts the network.
       for (int attempt = 0; failed == null && attempt < 2; attempt++) {
-        if (login.await(qemu, atMost(LOGIN_TIME, deadline)) != null) {
+        if (login.await(qemu, clock.after(atMost(LOGIN_TIME, deadline))) != null) {
           break;
         }
-        failed = query(login::output, deadline);
+        failed = query(sshShell(), deadline);
       }
       return failed;
     } catch (LibraryException e) {
@@ -57,9 +59,17 @@ final class BootedGuest {
     }
   }
 
-  private static @Nullable FailedServices query(GuestShell.Transport transport, Deadline deadline)
+  private GuestShell agentShell() {
+    return new GuestShell((script, timeout) -> agent.output(script, clock.after(timeout)));
+  }
+
+  private GuestShell sshShell() {
+    return new GuestShell((script, timeout) -> login.output(script, clock.after(timeout)));
+  }
+
+  private static @Nullable FailedServices query(GuestShell shell, Deadline deadline)
       throws IOException {
-    return ServiceQuery.run(new GuestShell(transport), atMost(STARTUP_TIME, deadline));
+    return ServiceQuery.run(shell, atMost(STARTUP_TIME, deadline));
   }
 
   private static Duration atMost(Duration limit, Deadline deadline) {
@@ -68,17 +78,16 @@ final class BootedGuest {
 
   /** Runs the user's test. SSH is preferred, because SELinux confines the agent's commands. */
   Verdict test(String command, Duration timeout) throws IOException {
-    Deadline deadline = Deadline.after(timeout);
-    String obstacle =
-        login.await(qemu, agent.runsCommands() ? atMost(LOGIN_TIME, deadline) : timeout);
+    Duration patience =
+        agent.runsCommands() ? Collections.min(List.of(LOGIN_TIME, timeout)) : timeout;
+    String obstacle = login.await(qemu, clock.after(patience));
     if (obstacle != null && !agent.runsCommands()) {
       return new Verdict(Outcome.UNKNOWN, "cannot log in to run the test command: " + obstacle);
     }
-    GuestShell shell = new GuestShell(obstacle == null ? login::output : agent::output);
-    deadline = Deadline.after(timeout);
+    GuestShell shell = obstacle == null ? sshShell() : agentShell();
+    Deadline deadline = clock.after(timeout);
     GuestShell.Result result = shell.run(command, timeout);
     if (result == null) {
-      qemu.pollState(); // throws if QEMU has died, which is not the guest's fault
       return new Verdict(
           Outcome.FAILED,
           deadline.hasPassed()

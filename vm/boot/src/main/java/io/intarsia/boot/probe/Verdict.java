@@ -6,10 +6,26 @@ import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The outcome implied by a guest's signals. Any sign of failure overrides all signs of success. */
-record Verdict(Outcome outcome, String reason) {
+/**
+ * The outcome implied by a guest's signals. Any sign of failure overrides all signs of success.
+ *
+ * @param hostFault as in {@link BootResult}
+ */
+record Verdict(Outcome outcome, String reason, @Nullable String hostFault) {
   /** systemd waits 90 seconds for a missing disk before it enters emergency mode. */
   static final Duration SETTLE_TIME = Duration.ofSeconds(100);
+
+  private static final String OVERLOAD =
+      "this host is overloaded: the guest waited for its processors or storage most of the time";
+
+  Verdict(Outcome outcome, String reason) {
+    this(outcome, reason, null);
+  }
+
+  /** For a test that this host could not carry out. */
+  static Verdict ofHost(String fault) {
+    return new Verdict(Outcome.UNKNOWN, fault, fault);
+  }
 
   /**
    * Returns null while the boot is undecided.
@@ -21,7 +37,7 @@ record Verdict(Outcome outcome, String reason) {
   static @Nullable Verdict of(
       @Nullable String failure, @Nullable String success, State agent, Duration agentStateAge) {
     if (ConsoleLog.OLD_PROCESSOR.equals(failure)) {
-      return new Verdict(Outcome.UNKNOWN, ConsoleLog.OLD_PROCESSOR);
+      return ofHost(ConsoleLog.OLD_PROCESSOR);
     } else if (failure != null) {
       return new Verdict(Outcome.FAILED, failure);
     } else if (agent == State.EMERGENCY) {
@@ -48,6 +64,22 @@ record Verdict(Outcome outcome, String reason) {
   static Verdict stopped(String runState) {
     return runState.equals("shutdown")
         ? new Verdict(Outcome.FAILED, "the guest powered off")
-        : new Verdict(Outcome.UNKNOWN, "QEMU stopped the VM (" + runState + ")");
+        : ofHost("QEMU stopped the VM (" + runState + ")");
+  }
+
+  /**
+   * Takes the host's state into account.
+   *
+   * @param ioError as from {@link io.intarsia.boot.qemu.Clones}, like {@code diskProblem}
+   */
+  Verdict on(@Nullable String ioError, @Nullable String diskProblem, boolean isOverloaded) {
+    String fault = diskProblem != null ? diskProblem : isOverloaded ? OVERLOAD : null;
+    if (fault == null) {
+      return this;
+    } else if (outcome == Outcome.PASSED) {
+      return new Verdict(outcome, reason, fault);
+    }
+    // A damaged version does not boot anywhere, although no change to its files is to blame.
+    return ioError == null ? ofHost(fault) : new Verdict(Outcome.FAILED, ioError, ioError);
   }
 }

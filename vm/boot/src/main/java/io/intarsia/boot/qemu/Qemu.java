@@ -160,6 +160,10 @@ public final class Qemu implements AutoCloseable {
     return execute("query-kvm", "").path("enabled").asBoolean(false);
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   public Console console() {
     return Objects.requireNonNull(console);
   }

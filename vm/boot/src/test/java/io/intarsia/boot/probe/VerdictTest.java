@@ -3,6 +3,7 @@ package io.intarsia.boot.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.boot.probe.AgentMonitor.State;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,5 +30,26 @@ class VerdictTest {
       String expected) {
     Verdict verdict = Verdict.of(failure, success, agent, Duration.ofSeconds(seconds));
     assertThat(verdict == null ? "undecided" : verdict.outcome().name()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FAILED, , , false, FAILED, false",
+    "UNKNOWN, , , false, UNKNOWN, false",
+    "FAILED, , , true, UNKNOWN, true",
+    "PASSED, , , true, PASSED, true",
+    "FAILED, , full store, false, UNKNOWN, true",
+    "UNKNOWN, damage, damage, false, FAILED, true"
+  })
+  void tellsFaultsOfTheHostFromThoseOfTheGuest(
+      Outcome seen,
+      @Nullable String ioError,
+      @Nullable String diskProblem,
+      boolean isOverloaded,
+      Outcome expected,
+      boolean blamesHost) {
+    Verdict verdict = new Verdict(seen, "a signal").on(ioError, diskProblem, isOverloaded);
+    assertThat(verdict.outcome()).isEqualTo(expected);
+    assertThat(verdict.hostFault() != null).isEqualTo(blamesHost);
   }
 }

@@ -14,6 +14,7 @@ public final class SystemCallException extends LibraryException {
   public static final int ENOTDIR = 20;
   public static final int EINVAL = 22;
   public static final int ENOTTY = 25;
+  public static final int ENOSPC = 28;
   public static final int EROFS = 30;
   public static final int ERANGE = 34;
   public static final int ENAMETOOLONG = 36;

@@ -8,6 +8,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.BootRequirements;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
@@ -56,11 +57,11 @@ public final class BootGuard {
     }
   }
 
-  /** Throws {@link LibraryException} if the changes have broken the system. */
+  /** Throws {@link BadChangeException} if the changes have broken the system. */
   public void requireStillBootable() throws IOException {
     List<String> problems = disks.get().brokenSince(before);
     if (!problems.isEmpty()) {
-      throw new LibraryException(
+      throw new BadChangeException(
           "the change would make the image unbootable: "
               + String.join("; ", problems.stream().limit(MAX_SHOWN).toList())
               + ". The image was not changed. Refer to the devices that 'intarsia show' lists, or give a mount on another disk the option nofail");

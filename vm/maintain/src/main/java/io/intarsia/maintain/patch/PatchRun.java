@@ -14,9 +14,9 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.maintain.patch.PatchOutcome.Result;
-import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,7 +158,7 @@ public final class PatchRun {
     if (lines.size() < 2) {
       return message;
     }
-    if (error instanceof PackageFailure.ExplainedException) {
+    if (error instanceof BadChangeException) {
       return lines.getFirst();
     }
     return lines.getFirst().replaceFirst(":?$", ": ")

@@ -29,6 +29,7 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.merge.TreeMerge;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
@@ -54,7 +55,8 @@ public final class Rebase {
   /**
    * Merges the base's changes into a new version, derived from the new base.
    *
-   * @throws LibraryException if the image is not derived from that base, or would be broken
+   * @throws BadChangeException if the base's changes would break the image
+   * @throws LibraryException if the image is not derived from that base
    */
   public RebaseResult run(
       ImageReference image, ImageReference base, RebaseRequest request, Progress progress)
@@ -233,7 +235,7 @@ public final class Rebase {
       throws IOException {
     if (!Kernels.of(trees.commonFiles()).equals(Kernels.of(trees.theirFiles()))
         && trees.hasUnmountedKernels()) {
-      throw new LibraryException(
+      throw new BadChangeException(
           "the base image has a new kernel, but the image does not mount the EFI system partition from which it boots; add that partition to its /etc/fstab with 'intarsia edit'");
     }
     for (String directory : trees.ourSystem().layout().otherFileSystems().keySet()) {

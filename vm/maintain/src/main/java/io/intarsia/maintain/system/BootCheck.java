@@ -135,7 +135,7 @@ record BootCheck(
       found = TEMPORARY_ROOT;
     }
     if (exists && problem == null && found != null) {
-      throw new LibraryException(
+      throw new BadChangeException(
           "the change would make the image unbootable: "
               + found
               + ". The image was not changed. If it does not need to boot, remove its boot menu too");

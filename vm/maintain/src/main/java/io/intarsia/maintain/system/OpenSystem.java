@@ -151,7 +151,7 @@ public final class OpenSystem implements AutoCloseable {
     usage.requireNoLostWrites();
   }
 
-  /** Throws {@link LibraryException} if the boot menu worked when mounted and no longer does. */
+  /** Throws {@link BadChangeException} if the boot menu worked when mounted and no longer does. */
   public void requireBootable() throws IOException {
     menu.requireStillBootable(files(), chroot.volumeDevices());
   }

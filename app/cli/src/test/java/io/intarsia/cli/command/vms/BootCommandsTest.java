@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.backup.DroppedRanges;
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.boot.probe.BootTest;
+import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -153,6 +157,18 @@ class BootCommandsTest {
     Run run = Run.at(home, "test-boot", "silent", "--timeout", "1");
     assertThat(run.status()).as(run.err()).isEqualTo(5);
     assertThat(run.text()).contains("silent@1: unknown");
+  }
+
+  @Test
+  void blamesTheHostForAGuestThatItCannotRun() throws IOException {
+    String complaint = "Fatal glibc error: CPU does not support x86-64-v3\n";
+    checkIn("old", diskThatPrints(complaint + "Kernel panic - not syncing\n"));
+    checkIn("broken", new byte[1 << 20]);
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
+      BootTest test = new BootTest(library, VmOptions.DEFAULT, BootTest.DEFAULT_TIMEOUT, _ -> {});
+      assertThat(test.run(new ImageReference("old", 1)).hostFault()).isNotNull();
+      assertThat(test.run(new ImageReference("broken", 1)).hostFault()).isNull();
+    }
   }
 
   @Test

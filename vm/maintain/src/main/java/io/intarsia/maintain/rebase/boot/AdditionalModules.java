@@ -1,10 +1,10 @@
 package io.intarsia.maintain.rebase.boot;
 
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class AdditionalModules {
   }
 
   /**
-   * Throws {@link LibraryException} if a new kernel lacks one of its predecessor's.
+   * Throws {@link BadChangeException} if a new kernel lacks one of its predecessor's.
    *
    * @param trees those of a rebase, in which the base may drop its modules; null for an update
    */
@@ -77,7 +77,7 @@ public final class AdditionalModules {
         }
       }
       if (!lost.isEmpty()) {
-        throw new LibraryException(
+        throw new BadChangeException(
             "the new kernel %s lacks modules that %s has: %s. The image was not changed; with 'intarsia edit --chroot', install the metapackage of the kernel headers for DKMS, or update or remove the driver"
                 .formatted(release, old.release, String.join(", ", lost)));
       }

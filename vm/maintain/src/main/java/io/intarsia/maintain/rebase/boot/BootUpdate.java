@@ -1,7 +1,6 @@
 package io.intarsia.maintain.rebase.boot;
 
 import io.intarsia.library.compare.EntryDifference;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.tree.TreeEntry;
@@ -15,6 +14,7 @@ import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.packages.PackageDirectory;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
 import io.intarsia.maintain.rebase.text.SettingsMerge;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ReplacedFile;
 import java.io.IOException;
@@ -83,8 +83,9 @@ public final class BootUpdate {
       int status = directory.run("generate.sh", tasks);
       progress.end();
       if (status != 0) {
-        throw new LibraryException(
-            "a program in the image could not generate its boot files or caches (see its output above); the image was not changed");
+        throw new BadChangeException(
+            "a program in the image could not generate its boot files or caches (see its output above); the image was not changed. Correct its settings with 'intarsia edit %s --test-boot --chroot -- COMMAND'"
+                .formatted(trees.ours().name()));
       }
       directory.output().lines().forEach(this::warn);
     }

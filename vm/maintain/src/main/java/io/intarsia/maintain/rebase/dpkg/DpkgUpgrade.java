@@ -16,6 +16,7 @@ import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.rebase.packages.PackageMerges;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
@@ -132,13 +133,16 @@ public final class DpkgUpgrade implements PackageUpgrade {
     if (status == STATUS_UNWANTED_REMOVALS) {
       throw unwantedRemovals(plan);
     }
+    if (status == STATUS_CONFLICT) {
+      throw new BadChangeException(
+          "the image's packages conflict with those of its base image; update or remove them with 'intarsia edit %s --test-boot --chroot -- COMMAND'%s"
+              .formatted(failure.image(), directory.errors().indented()));
+    }
     if (status != 0) {
       String summary =
-          switch (status) {
-            case STATUS_NO_LISTS -> "apt could not fetch the package lists";
-            case STATUS_CONFLICT -> "the image's packages conflict with those of its base image";
-            default -> "apt could not install the base image's packages";
-          };
+          status == STATUS_NO_LISTS
+              ? "apt could not fetch the package lists"
+              : "apt could not install the base image's packages";
       throw failure.explain(summary, directory.errors());
     }
     return plan;

@@ -1,11 +1,11 @@
 package io.intarsia.maintain.rebase.layout;
 
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.rebase.files.StateFile;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,13 +35,13 @@ public final class HiddenFiles {
     }
   }
 
-  /** Throws {@link LibraryException} if one was written, since that would have no effect. */
+  /** Throws {@link BadChangeException} if one was written, since that would have no effect. */
   public void requireUnchanged() throws IOException {
     for (Fstab.Line line : system.unavailableMounts()) {
       SortedMap<String, Stamp> written = below(line);
       written.entrySet().removeAll(before.getOrDefault(line, new TreeMap<>()).entrySet());
       if (!written.isEmpty()) {
-        throw new LibraryException(
+        throw new BadChangeException(
             "the guest would not see the new %s, because it mounts %s at %s, which is not available here; the image was not changed. Install this change in the running guest"
                 .formatted(RawText.decode(written.firstKey()), line.device(), line.directory()));
       }
@@ -65,7 +65,7 @@ public final class HiddenFiles {
         stamps.put(path, new Stamp(status.inode(), status.size(), status.changed()));
       }
       if (paths.size() > MAX_FILES) {
-        throw new LibraryException(
+        throw new BadChangeException(
             "the image's mount at %s hides more than %d files; remove them with 'intarsia edit'"
                 .formatted(line.directory(), MAX_FILES));
       }

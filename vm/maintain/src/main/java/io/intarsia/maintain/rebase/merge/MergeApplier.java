@@ -10,6 +10,7 @@ import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.SystemCallException;
 import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,6 +67,10 @@ public final class MergeApplier {
         }
       }
     } catch (SystemCallException e) {
+      if (e.is(SystemCallException.ENOSPC)) {
+        throw new BadChangeException(
+            e.getMessage() + "; the image was not changed. Make room with 'intarsia edit --grow'");
+      }
       throw new LibraryException(e.getMessage() + "; the image was not changed", e);
     }
     progress.end();

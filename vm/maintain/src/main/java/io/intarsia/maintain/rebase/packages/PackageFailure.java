@@ -2,6 +2,7 @@ package io.intarsia.maintain.rebase.packages;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.agent.LastLines;
+import io.intarsia.maintain.system.BadChangeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the package and the cause in the output of a package manager that has failed. Only the
- * message depends on that output, never the result.
+ * Finds the package and the cause in the output of a package manager that has failed. Its exit
+ * status is the same for a broken package as for a failed download.
  *
  * @param manager apt, dnf, dnf5, yum or zypper
  * @param isMountPoint whether a directory has a file system of its own
@@ -43,18 +44,18 @@ public record PackageFailure(String image, String manager, Predicate<String> isM
           "No space left on device|enough free space in /"
               + "|[KMG]B (?:more space )?(?:needed )?on the /");
 
+  /** What a script says if the host has run out of memory or lost its network. */
+  private static final Pattern HOST_FAULT =
+      Pattern.compile(
+          "killed by signal \\(Killed\\)|scriptlet failed, signal 9|Cannot allocate memory|^Killed$"
+              + "|Temporary failure (?:in name resolution|resolving)|Network is unreachable");
+
   private static final Pattern PATH = Pattern.compile("(?<![\\w./])/[\\w./+@-]*");
 
-  /** The first line of its message is a complete reason. The others are the program's output. */
-  public static final class ExplainedException extends LibraryException {
-    private static final long serialVersionUID = 1L;
-
-    private ExplainedException(String message) {
-      super(message);
-    }
-  }
-
-  /** If no cause is found, the message is the {@code summary} and the end of the output. */
+  /**
+   * Returns a {@link BadChangeException} if a package or the image is at fault. If no cause is
+   * found, the message is the {@code summary} and the end of the output.
+   */
   public LibraryException explain(String summary, LastLines output) {
     List<String> lines =
         output.lines(Integer.MAX_VALUE).stream()
@@ -65,18 +66,29 @@ public record PackageFailure(String image, String manager, Predicate<String> isM
     int failed = first(FAILED, lines);
     int full = first(FULL, lines);
     String name = failed < 0 ? null : name(lines, failed);
+    String what = (name == null ? summary : "the update of " + name + " failed") + ": ";
     String reason;
     if (full >= 0) {
-      reason = (name == null ? summary : "the update of " + name + " failed") + ": ";
-      reason += lackOfSpace(lines.get(full));
+      List<String> paths = PATH.matcher(lines.get(full)).results().map(MatchResult::group).toList();
+      if (!paths.isEmpty() && paths.getLast().startsWith("/run/cache")) {
+        return new LibraryException(
+            what + "the host's temporary space is full; set TMPDIR to a larger file system");
+      }
+      reason = what + lackOfSpace(paths);
     } else if (name != null) {
+      List<String> last =
+          lines.subList(Math.max(0, failed - 1), Math.min(lines.size(), failed + 2));
+      int hostFault = first(HOST_FAULT, last);
+      if (hostFault >= 0) {
+        return new LibraryException(what + last.get(hostFault));
+      }
       reason =
-          "the update of %s failed: %s; to leave it out, run 'intarsia edit %s --test-boot --chroot -- %s %s'"
-              .formatted(name, cause(lines, failed), image, holdCommand(), name);
+          "%s%s; to leave it out, run 'intarsia edit %s --test-boot --chroot -- %s %s'"
+              .formatted(what, cause(lines, failed), image, holdCommand(), name);
     } else {
       return new LibraryException(summary + output.indented());
     }
-    return new ExplainedException(reason + excerpt(lines, full >= 0 ? full : failed));
+    return new BadChangeException(reason + excerpt(lines, full >= 0 ? full : failed));
   }
 
   /** Later errors are mostly those of dependent packages. */
@@ -116,16 +128,12 @@ public record PackageFailure(String image, String manager, Predicate<String> isM
     return lines.get(isContinued ? failed + 1 : failed);
   }
 
-  private String lackOfSpace(String line) {
-    List<String> paths = PATH.matcher(line).results().map(MatchResult::group).toList();
+  private String lackOfSpace(List<String> paths) {
     String grow = "; make room with 'intarsia edit " + image + " --grow +1G'";
     if (paths.isEmpty()) {
       return "a file system is full" + grow;
     }
     String directory = paths.getLast();
-    if (directory.startsWith("/run/cache")) {
-      return "the host's temporary space is full; set TMPDIR to a larger file system";
-    }
     while (!directory.isEmpty() && !isMountPoint.test(directory)) {
       directory = directory.substring(0, directory.lastIndexOf('/'));
     }

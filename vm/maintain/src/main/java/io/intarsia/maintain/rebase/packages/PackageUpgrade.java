@@ -4,6 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.maintain.rebase.merge.PackageFiles;
+import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import java.io.IOException;
 import java.util.Collection;
@@ -30,8 +31,8 @@ public interface PackageUpgrade {
   /** Names the packages that these changes skip or leave incomplete. */
   List<String> warnings(List<PackageChange> changes) throws IOException;
 
-  static LibraryException unwantedRemovals(Collection<String> names) {
-    return new LibraryException(
+  static BadChangeException unwantedRemovals(Collection<String> names) {
+    return new BadChangeException(
         "the rebase would remove "
             + String.join(", ", names)
             + ", because the base image has no compatible version of these packages. Use --online to fetch them from the image's repositories, or --allow-removals to remove them."

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.maintain.agent.LastLines;
+import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +25,28 @@ class PackageFailureTest {
           gzip: stdout: No space left on device~dpkg: error processing package linux (--configure): | the update of linux failed: a file system is full
           """)
   void namesThePackageAndTheCause(String output, String reason) throws IOException {
+    assertThat(explain(output)).hasMessageStartingWith(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          no licence~dpkg: error processing package a (--configure):~script returned error exit status 1 | true
+          At least 5MB more space needed on the / filesystem. | true
+          dpkg: error processing package a (--configure):~script subprocess was killed by signal (Killed) | false
+          wget: Temporary failure in name resolution~dpkg: error processing package a (--configure): | false
+          E: You don't have enough free space in /run/cache/archives/. | false
+          E: Failed to fetch http://mirror.example/a.deb 503 | false
+          """)
+  void blamesTheChangeOnlyIfItWouldFailOnAnyHost(String output, boolean isBad) throws IOException {
+    assertThat(explain(output) instanceof BadChangeException).isEqualTo(isBad);
+  }
+
+  private static IOException explain(String output) throws IOException {
     LastLines lines = new LastLines();
     lines.write(output.replace('~', '\n').getBytes(UTF_8));
-    assertThat(new PackageFailure("web", "apt", "/boot"::equals).explain("summary", lines))
-        .hasMessageStartingWith(reason);
+    return new PackageFailure("web", "apt", "/boot"::equals).explain("summary", lines);
   }
 }
