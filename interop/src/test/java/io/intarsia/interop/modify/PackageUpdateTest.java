@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Updates small systems with their real package manager. */
 @Tag("root")
@@ -207,6 +208,45 @@ class PackageUpdateTest {
     mirror.publishWith("mkdir boot; echo >boot/vmlinuz-6.1.0-3-amd64", "kernel", "1");
     mirror.publish("linux-image-amd64", "3", "Depends: kernel, driver");
     assertThat(update("gpu", true).version()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void theHeadersOfAnImageFollowTheKernelOfItsBase(int newest) throws IOException {
+    publishKernelWithHeaders(1);
+    publishKernelWithHeaders(2);
+    String kernel = "linux-image-amd64_1 linux-image-6.1.0-1-amd64_1";
+    checkIn("", kernel);
+    Path disk =
+        mirror.disk(
+            "gpu",
+            "chroot . apt-mark auto linux-headers-6.1.0-1-amd64 linux-headers-6.1.0-1-common",
+            kernel,
+            "linux-headers-amd64_1 $(basename -s .deb mirror/linux-headers-6.1.0-1-*)");
+    cli.good("checkin", disk, "gpu", "--derived-from", "base");
+    update("base", true);
+    if (newest > 2) {
+      publishKernelWithHeaders(newest);
+    }
+
+    cli.good("rebase", "gpu", "--onto", "base", "--online", "--allow-address", mirror.address());
+    assertThat(AptMirror.installed(cli, "gpu"))
+        .contains(
+            "linux-image-amd64 2", "linux-headers-6.1.0-2-amd64 2", "linux-headers-amd64 " + newest)
+        .noneMatch(each -> each.contains("6.1.0-1-"));
+  }
+
+  private void publishKernelWithHeaders(int number) {
+    String headers = "linux-headers-6.1.0-" + number;
+    mirror.publishKernel(number);
+    mirror.publish(headers + "-common", "" + number);
+    // DKMS builds only the drivers that an installed kernel has.
+    mirror.publishWith(
+        number == 1 ? "" : postinst("test -e /boot/vmlinuz-6.1.0-1-amd64"),
+        headers + "-amd64",
+        "" + number,
+        "Depends: " + headers + "-common");
+    mirror.publish("linux-headers-amd64", "" + number, "Depends: " + headers + "-amd64");
   }
 
   @Test

@@ -78,8 +78,12 @@ public final class AdditionalModules {
       }
       if (!lost.isEmpty()) {
         throw new BadChangeException(
-            "the new kernel %s lacks modules that %s has: %s. The image was not changed; with 'intarsia edit --chroot', install the metapackage of the kernel headers for DKMS, or update or remove the driver"
-                .formatted(release, old.release, String.join(", ", lost)));
+            "the new kernel %s lacks modules that %s has: %s. The image was not changed; with 'intarsia edit --chroot', install the metapackage of the kernel headers for DKMS, or update or remove the driver%s"
+                .formatted(
+                    release,
+                    old.release,
+                    String.join(", ", lost),
+                    trees == null ? "" : ". If the base lacks the headers, rebase with --online"));
       }
     }
   }

@@ -39,6 +39,10 @@ public final class DpkgUpgrade implements PackageUpgrade {
   private static final Pattern STEP =
       Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]*)])?(?: \\((\\S+).*)?.*");
 
+  /** A kernel's package, and its release without the flavor. */
+  private static final Pattern KERNEL =
+      Pattern.compile("linux-image-(?:unsigned-)?(\\d[^-]*(?:-\\d[^-]*)?)");
+
   private final PackageChoice choice;
   private final ThreeTrees trees;
   private final SystemFiles theirs;
@@ -160,14 +164,20 @@ public final class DpkgUpgrade implements PackageUpgrade {
   }
 
   /**
-   * What overrides the image's apt configuration. Only packages that the base dropped may be
-   * autoremoved. In dpkg, an image's own {@code force-confnew} beats {@code force-confold}, but not
-   * {@code force-confdef}, which therefore protects files that were merged, or that the user chose
-   * to keep.
+   * What overrides the image's apt configuration. Only packages that the base dropped, and the
+   * headers of such kernels, may be autoremoved. In dpkg, an image's own {@code force-confnew}
+   * beats {@code force-confold}, but not {@code force-confdef}, which therefore protects files that
+   * were merged, or that the user chose to keep.
    */
   private String aptConfiguration(boolean protectsConffiles) {
     TreeSet<String> needed = new TreeSet<>(choice.all());
-    choice.removed().forEach(needed::remove);
+    for (String removed : choice.removed()) {
+      needed.remove(removed);
+      Matcher kernel = KERNEL.matcher(removed);
+      if (kernel.lookingAt()) {
+        needed.removeIf(each -> (each + "-").startsWith("linux-headers-" + kernel.group(1) + "-"));
+      }
+    }
     String names =
         String.join("|", needed).replaceAll(":[^|]*", "").replace(".", "[.]").replace("+", "[+]");
     return """

@@ -104,11 +104,20 @@ plan() {
   simulate $added
 }
 
+# DKMS needs the headers of a new kernel, so they follow it, even if only the image has them. Their
+# metapackage brings those of the newest kernel. If the base's is older, its headers are added.
+plan_headers() {
+  planned Inst /run/plan | sed -n 's/-unsigned//; s/^linux-image-/linux-headers-/p' >/run/headers
+  planned Inst /run/plan | grep -qxFf /run/headers || return 0
+  missing=$(planned Inst /run/plan | grep -vxFf - /run/headers) || return 0
+  plan $added $missing
+}
+
 # dist-upgrade takes every newer version that it finds. Pins the packages that the base's changes
 # do not require, so that they stay as they are, and plans again.
 pin_unneeded() {
   planned Inst /run/plan | grep -xFf $from/unchanged >/run/extra || return 0
-  replaced=$(planned Inst /run/plan | grep -xFf $from/replaced)
+  replaced=$(planned Inst /run/plan | grep -xF -f $from/replaced -f /run/headers)
   apt --simulate --no-install-recommends install $added $replaced >/run/minimal || return 0
   planned 'Inst|Remv|Purg' /run/minimal >/run/needed
   for package in $(grep -vxFf /run/needed /run/extra); do
@@ -143,19 +152,22 @@ prepare() {
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
-    { { plan $(allowed "$@") && pin_unneeded && pin_recommended; } || { unsolvable=yes && ! cat /run/plan; }; }
+    { { plan $(allowed "$@") && plan_headers && pin_unneeded && pin_recommended; } ||
+      { unsolvable=yes && ! cat /run/plan; }; }
 }
 
+# Old kernels go last, because DKMS forgets a driver when the last kernel that has it is removed.
 # Each kernel is another package, so their remains would pile up in dpkg's database.
-purge_kernels() {
-  for package in $(planned Remv /run/plan | grep -E '^linux-(image|modules)-.*[0-9]\.'); do
-    dpkg --purge "$package" || return
-  done
+install_packages() {
+  if kernels=$(planned Remv /run/plan | grep -E '^linux-(image|modules)-.*[0-9]\.'); then
+    apt -o APT::Get::AutomaticRemove=false dist-upgrade $added && apt autoremove && dpkg --purge $kernels
+  else
+    apt dist-upgrade $added
+  fi
 }
 
 upgrade() {
-  apt dist-upgrade $added &&
-    purge_kernels &&
+  install_packages &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
     test -z "$(dpkg --audit | tee /dev/stderr)" &&
