@@ -250,6 +250,31 @@ class PackageUpdateTest {
   }
 
   @Test
+  void aRemovedCapabilityStaysRemovedButANewOneArrives() throws IOException {
+    String give = "setfattr -n security.capability -v 0sAQAAAgAgAAAAAAAAAAAAAAAAAAA=";
+    String programs = "echo $version | tee opt/ping >opt/trace; chmod 755 opt/ping opt/trace\n";
+    String postinst =
+        "printf '#!/bin/sh\\n%s /opt/ping /opt/trace' >DEBIAN/postinst; chmod +x DEBIAN/postinst";
+    mirror.publishWith(programs, "app", "1");
+    mirror.publishWith(programs + postinst.replace("%s", give), "app", "2");
+    Path shipped =
+        mirror.disk("shipped", "cp /usr/bin/setfattr usr/bin; " + give + " opt/ping", "app_1");
+    cli.good("checkin", shipped, "base");
+    Path hardened = Files.copy(shipped, directory.resolve("hardened.raw"));
+    Tool.run("debugfs", "-w", "-R", "ea_rm /opt/ping security.capability", hardened);
+    cli.good("checkin", hardened, "base", "--derived-from", "base@1");
+
+    update("base", true);
+    Path result = directory.resolve("result.raw");
+    cli.good("checkout", "base@3", result);
+    assertThat(text("cat", "base@3:/opt/ping")).isEqualTo("2\n");
+    assertThat(Tool.run("debugfs", "-R", "ea_list /opt/ping", result).text())
+        .doesNotContain("security.capability");
+    assertThat(Tool.run("debugfs", "-R", "ea_list /opt/trace", result).text())
+        .contains("security.capability");
+  }
+
+  @Test
   void aPhasedUpdateWaitsUnlessTheImageAsksForIt() throws IOException {
     for (String name : List.of("plain", "stopped")) {
       mirror.publish(name, "1");

@@ -20,6 +20,7 @@ public final class SystemCallException extends LibraryException {
   public static final int ENAMETOOLONG = 36;
   public static final int ENOTEMPTY = 39;
   public static final int ELOOP = 40;
+  public static final int ENODATA = 61;
   public static final int EOPNOTSUPP = 95;
 
   /** The highest number that the kernel accepts in a FUSE reply. */

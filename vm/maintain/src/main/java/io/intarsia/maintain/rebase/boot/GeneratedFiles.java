@@ -83,6 +83,8 @@ public final class GeneratedFiles {
         if (pam == null) {
           conflicts.add(conflict);
         }
+      } else if (path.equals(JavaKeystore.PATH) && JavaKeystore.lacksEditOfBase(trees)) {
+        conflicts.add(conflict);
       } else if (cache != null && trees.willHave(cache.program())) {
         caches.add(cache);
         changes.remove(path);

@@ -48,6 +48,7 @@ public final class ChangeAccount {
   private final Changes changes;
   private final FileLocks ourLocks;
   private final FileLocks locks;
+  private final PastEdits past;
   private final Merge merge;
   private final Map<String, PathConflict> planned = new HashMap<>();
 
@@ -75,6 +76,7 @@ public final class ChangeAccount {
     this.trees = trees;
     this.image = ours;
     this.changes = changes;
+    this.past = new PastEdits(library, trees, ours.version());
     this.ourLocks = FileLocks.read(library, trees, ours);
     this.locks = mergeLocks.apply(ourLocks);
     this.merge = merge;
@@ -128,7 +130,8 @@ public final class ChangeAccount {
       throws IOException {
     Set<String> names = new HashSet<>(packages);
     packages.forEach(name -> names.add(name.replaceFirst("[:.][^:.]*$", "")));
-    new Restoration(changes, files, path -> isInConflict(path) || merge.migrated.contains(path))
+    new Restoration(
+            changes, past, files, path -> isInConflict(path) || merge.migrated.contains(path))
         .run(names, merge.resolution == Conflict.Resolution.OURS, warnings);
   }
 
@@ -150,8 +153,7 @@ public final class ChangeAccount {
       throws IOException {
     GuestSystem system = GuestSystem.open(library, trees, version, image.layout());
     Side result = new Side(system);
-    ResultCheck check =
-        new ResultCheck(changes, result, new PastEdits(library, trees, image.version()), ourLocks);
+    ResultCheck check = new ResultCheck(changes, result, past, ourLocks);
     SortedMap<String, Conflict> conflicts = new TreeMap<>();
     for (Conflict each : plannedConflicts()) {
       String path = SystemFiles.text(each.path());

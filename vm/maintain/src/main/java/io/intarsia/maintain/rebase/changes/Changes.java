@@ -36,12 +36,22 @@ record Changes(Side common, Side ours, Side theirs, boolean isRebuilt) {
         && (ours.hasSameContent(common, path) || !ours.isEdited(path, common));
   }
 
+  /** Whether somebody has removed a file's capabilities, and nobody has given it new ones. */
+  boolean staysWithoutCapabilities(String path, PastEdits past) throws IOException {
+    if (setIn(ours, path) != null) {
+      return Permissions.lostCapabilities(common.at(path), ours.at(path));
+    }
+    return changedIn(theirs, path) == null
+        ? past.haveRemovedCapabilities(path, ours)
+        : Permissions.lostCapabilities(common.at(path), theirs.at(path));
+  }
+
   /** Whether a side's file, or its absence, is an administrator's work rather than a package's. */
   boolean isAdministered(Side side, String path) throws IOException {
     if (side.ships(path)) {
       return side.isEdited(path, common);
     }
-    return !Places.belongsToPrograms(path)
+    return !StateFile.belongsToPrograms(path)
         && !Places.looksGenerated(side, path)
         && !(side.at(path) == null && common.ships(path));
   }
@@ -80,7 +90,7 @@ record Changes(Side common, Side ours, Side theirs, boolean isRebuilt) {
             && their.type() == FileType.FILE
             && their.size() == sizeBytes
             && !Permissions.of(their).areOrdinary()
-            && (theirs.ships(path) || !Places.belongsToPrograms(path))
+            && (theirs.ships(path) || !StateFile.belongsToPrograms(path))
         ? Permissions.of(their)
         : null;
   }
@@ -98,7 +108,7 @@ record Changes(Side common, Side ours, Side theirs, boolean isRebuilt) {
     }
     boolean isSetByScript = our.type() == FileType.DIRECTORY || !ours.ships(path);
     if (isSetByScript
-        && (Places.belongsToPrograms(path)
+        && (StateFile.belongsToPrograms(path)
             || before.areOrdinary()
             || !(now.haveSameOwner(before) || now.belongToRoot()))) {
       return null;

@@ -19,8 +19,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the owners of an image and its ancestors did to files that no package ships. A version that
- * has the same packages as its parent cannot be the work of a package's script.
+ * What the owners of an image and its ancestors did to files, where no package database shows it. A
+ * version that has the same packages as its parent cannot be the work of a package's script.
  */
 final class PastEdits {
   private final Library library;
@@ -55,6 +55,17 @@ final class PastEdits {
         } else if (edit.after.hasSameContent(ours, path)) {
           return true;
         }
+      }
+    }
+    return false;
+  }
+
+  /** Whether an edit removed a file's capabilities, and the image still lacks them. */
+  boolean haveRemovedCapabilities(String path, Side ours) throws IOException {
+    for (Edit edit : edits()) {
+      if (Permissions.lostCapabilities(edit.before.at(path), edit.after.at(path))
+          && Permissions.lostCapabilities(edit.before.at(path), ours.at(path))) {
+        return true;
       }
     }
     return false;

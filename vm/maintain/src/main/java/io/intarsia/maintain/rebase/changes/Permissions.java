@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file's mode and owner.
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  * @param attributes ACLs, capabilities and the like, by name; no labels or signatures
  */
 record Permissions(int mode, long uid, long gid, Map<String, String> attributes) {
+  static final String CAPABILITIES = "security.capability";
+
   private static final int SET_ID = 06000;
   private static final int READABLE_BY_ALL = 0444;
   private static final Set<String> OF_CONTENT =
@@ -35,6 +38,14 @@ record Permissions(int mode, long uid, long gid, Map<String, String> attributes)
 
   static Permissions of(FileStatus status) {
     return new Permissions(status.permissions(), status.uid(), status.gid(), Map.of());
+  }
+
+  /** Whether a file had capabilities, and still exists without them. */
+  static boolean lostCapabilities(@Nullable DirectoryEntry before, @Nullable DirectoryEntry after) {
+    return before != null
+        && after != null
+        && of(before).attributes.containsKey(CAPABILITIES)
+        && !of(after).attributes.containsKey(CAPABILITIES);
   }
 
   /** Whether these are what nearly all files of packages have. */

@@ -10,19 +10,6 @@ import java.util.regex.Pattern;
 
 /** Tells the files that an administrator maintains from those that programs do. */
 final class Places {
-  /** The package managers' copies of files, and what belongs to one kernel. */
-  private static final Pattern UNCHECKED =
-      Pattern.compile(
-          ".*\\.((dpkg|ucf)-[a-z]+|rpm(new|save|orig|moved))|(/usr)?/lib/modules/[^/]+(/.*)?",
-          Pattern.DOTALL);
-
-  private static final Pattern PROGRAMS =
-      Pattern.compile(
-          "/(boot|efi|lib[^/]*|usr(?!/local/|/s?bin/)|var/(lib|backups))/.*"
-              + "|/etc/(alternatives|rc.\\.d|ssl/certs|console-setup|crypto-policies/(back-ends|state)"
-              + "|selinux/[^/]+)/.*|/etc/init\\.d/\\.depend\\..*|/(etc|var)/\\.updated|/\\.autorelabel",
-          Pattern.DOTALL);
-
   private static final Pattern NOTICE =
       Pattern.compile("(?i)auto(matically |-)?generated|generated (automatically|by)|do not edit");
 
@@ -38,12 +25,7 @@ final class Places {
         || Snaps.isManaged(path)
         || StateFile.isGenerated(path)
         || BootFile.of(path) != null
-        || UNCHECKED.matcher(path).matches();
-  }
-
-  /** Whether packages' scripts may rewrite the files there that no package ships. */
-  static boolean belongsToPrograms(String path) {
-    return PROGRAMS.matcher(path).matches();
+        || StateFile.isByProduct(path);
   }
 
   /** Whether a file says that it is generated, is compiled configuration, or is an alternative. */

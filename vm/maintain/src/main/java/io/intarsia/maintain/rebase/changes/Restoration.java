@@ -4,8 +4,10 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.tree.TreeEntry;
+import io.intarsia.maintain.agent.Call;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.SystemCallException;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
@@ -22,7 +24,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Redoes in a mounted system the changes that packages and their scripts have undone. */
-record Restoration(Changes changes, ImageFiles files, Predicate<String> isSettled) {
+record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<String> isSettled) {
+  private static final int EXECUTABLE = 0111;
+  private static final int[] NO_ATTRIBUTE = {
+    SystemCallException.ENODATA, SystemCallException.EOPNOTSUPP
+  };
+
   /**
    * @param packages the names of those that have changed
    * @param prefersOurs whether the image's edited files replace those of packages
@@ -60,6 +67,9 @@ record Restoration(Changes changes, ImageFiles files, Predicate<String> isSettle
       }
       if (!isSettled.test(path) && restoreAttributes(path)) {
         kept.add(path);
+      }
+      if (!isSettled.test(path) && !packages.isEmpty()) {
+        removeCapabilities(path);
       }
     }
     ChangeAccount.warn(
@@ -120,6 +130,18 @@ record Restoration(Changes changes, ImageFiles files, Predicate<String> isSettle
     return !side.hasSameContent(common, path)
         && Lines.haveChange(
             files.read(path, Side.MAX_TEXT_BYTES), common.text(path), side.text(path), null);
+  }
+
+  private void removeCapabilities(String path) throws IOException {
+    DirectoryEntry our = changes.ours().at(path);
+    byte[] name = SystemFiles.bytes(Permissions.CAPABILITIES);
+    FileStatus now = our != null && (our.mode() & EXECUTABLE) != 0 ? files.status(path) : null;
+    if (now != null
+        && now.isFile()
+        && files.attempt(NO_ATTRIBUTE, Call.GETXATTR, path, name)
+        && changes.staysWithoutCapabilities(path, past)) {
+      files.call(Call.REMOVEXATTR, path, name);
+    }
   }
 
   /** Deletes a file again, or restores its permissions. Returns whether its mode was guessed. */

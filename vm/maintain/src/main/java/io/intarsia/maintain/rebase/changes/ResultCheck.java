@@ -6,6 +6,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.accounts.RecordFile;
+import io.intarsia.maintain.rebase.files.StateFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ final class ResultCheck {
     if (isReplacedByPackage(path, our, isOwn) || (locks.of(path) != 0 && !isOwn)) {
       return true;
     }
-    return !Places.belongsToPrograms(path)
+    return !StateFile.belongsToPrograms(path)
         && !(Places.looksGenerated(ours, path)
             && (now == null || Places.looksGenerated(result, path)))
         && ((isOwn && !mayBeFromOwnPackage(path)) || past.areUndone(path, ours, result));
@@ -142,7 +143,7 @@ final class ResultCheck {
     }
     boolean isState = path.startsWith("/var/lib/") && !ours.ships(path);
     boolean wasMoved = isState || written.contains(our.content());
-    if (wasMoved && isOwn && (isState || !Places.belongsToPrograms(path))) {
+    if (wasMoved && isOwn && (isState || !StateFile.belongsToPrograms(path))) {
       moved.add(path);
     }
     return wasMoved;
@@ -203,7 +204,7 @@ final class ResultCheck {
     return theirs.at(path) == null
         || (theirs.isEdited(path, common)
             && !hasChange(theirs, ours, path)
-            && (!Places.belongsToPrograms(path)
+            && (!StateFile.belongsToPrograms(path)
                 || result.hasSameContent(ours, path)
                 || !result.isEdited(path, result)));
   }

@@ -53,6 +53,16 @@ public enum StateFile {
 
   DATABASES(Kind.DATABASE, "/var/lib/(postgresql|pgsql|mysql|mariadb|mongo(db)?|ldap)"),
 
+  SAVED_COPIES(Kind.BY_PRODUCT, ".*\\.((dpkg|ucf)-[a-z]+|rpm(new|save|orig|moved))"),
+  KERNEL_MODULES(Kind.BY_PRODUCT, "(/usr)?/lib/modules/[^/]+(/.*)?"),
+
+  PROGRAM_DIRECTORIES(
+      Kind.SCRIPTED, "/(boot|efi|lib[^/]*|usr(?!/local/|/s?bin/)|var/(lib|backups))/.*"),
+  DERIVED_SETTINGS(
+      Kind.SCRIPTED,
+      "/etc/(alternatives|rc.\\.d|ssl/certs|console-setup|crypto-policies/(back-ends|state)"
+          + "|selinux/[^/]+)/.*|/etc/init\\.d/\\.depend\\..*|/(etc|var)/\\.updated|/\\.autorelabel"),
+
   LIBRARIES(
       "ldconfig",
       "/etc/ld.so.cache",
@@ -107,6 +117,8 @@ public enum StateFile {
     CACHE,
     UNIQUE_TO_BUILD,
     DATABASE,
+    BY_PRODUCT,
+    SCRIPTED,
     GENERATED
   }
 
@@ -159,6 +171,16 @@ public enum StateFile {
   /** Every build initializes a new database, whose files would corrupt the image's. */
   public static boolean isDatabase(String directory) {
     return find(Kind.DATABASE, directory) != null;
+  }
+
+  /** Merged like any other file, but it comes and goes with a package or a kernel. */
+  public static boolean isByProduct(String path) {
+    return find(Kind.BY_PRODUCT, path) != null;
+  }
+
+  /** Whether packages' scripts may rewrite the files there that no package ships. */
+  public static boolean belongsToPrograms(String path) {
+    return find(Kind.SCRIPTED, path) != null;
   }
 
   /** Compiled from other files by a program, which a rebase or a package's script runs again. */

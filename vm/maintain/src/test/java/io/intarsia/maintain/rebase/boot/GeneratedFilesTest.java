@@ -7,9 +7,14 @@ import io.intarsia.maintain.rebase.merge.Change;
 import io.intarsia.maintain.rebase.merge.MergePlan;
 import io.intarsia.maintain.rebase.merge.PathConflict;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Set;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +75,38 @@ class GeneratedFilesTest {
 
     assertThat(outcome.tasks)
         .containsExactly("distrust /etc/ssl/certs/old.pem", "update-ca-certificates --fresh");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "debian:a, debian:a debian:b, debian:a debian:c, false",
+    "debian:a, debian:a own, debian:a debian:c, false",
+    "debian:a, debian:a debian:b, debian:a company, true",
+    "debian:a, debian:b company, debian:a company, false",
+    "debian:a company, debian:b company, debian:a, true"
+  })
+  void reportsAConflictIfJavasKeystoreWouldLoseAnEditOfTheBase(
+      String common, String ours, String theirs, boolean isConflict) throws Exception {
+    String tool = "put usr/sbin/update-ca-certificates ''; mkdir -p etc/ssl/certs/java; ";
+    Outcome outcome = rebase(tool + keystore(common), keystore(ours), keystore(theirs));
+    assertThat(outcome.plan.conflicts()).hasSize(isConflict ? 1 : 0);
+  }
+
+  /** Returns a command that installs a keystore with one of this JDK's CAs under each alias. */
+  private String keystore(String aliases) throws Exception {
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init((KeyStore) null);
+    var certificate = ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0];
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    for (String alias : aliases.split(" ", -1)) {
+      store.setCertificateEntry(alias, certificate);
+    }
+    Path file = Files.createTempFile(directory, "cacerts", "");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      store.store(out, "changeit".toCharArray());
+    }
+    return "cp " + file + " etc/ssl/certs/java/cacerts";
   }
 
   @ParameterizedTest
