@@ -67,7 +67,7 @@ def check_isolation(guide: Transcript) -> None:
 
 
 def check_rollback(guide: Transcript) -> None:
-    guide.check('intarsia patch debian', '...\ndebian@3 was withdrawn, and there is no newer update; --retry installs it again\n...', 'os$', status=1)
+    guide.check('intarsia patch debian', '...\ndebian: a rollback keeps out\n...', 'os$', status=1)
     guide.check("intarsia versions debian --json | jq -c 'map(.default)'", '[false,true,false]', 'os$')
 
 

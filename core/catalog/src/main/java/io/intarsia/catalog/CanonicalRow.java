@@ -91,6 +91,10 @@ public final class CanonicalRow {
     return new CanonicalRow("version_status").add(id.imageId()).add(id.number()).add(value);
   }
 
+  public static CanonicalRow patchAttempt(long image, String id, long recordNumber, String value) {
+    return new CanonicalRow("patch_attempt").add(image).add(id).add(recordNumber).add(value);
+  }
+
   public static CanonicalRow liveGroup(long live, long recordNumber) {
     return new CanonicalRow("live_group").add(live).add(recordNumber);
   }

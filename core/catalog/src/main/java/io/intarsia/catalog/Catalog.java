@@ -134,6 +134,9 @@ public interface Catalog extends AutoCloseable {
   /** The recorded statuses of all present versions. */
   Map<VersionId, VersionStatus> statuses() throws CatalogException;
 
+  /** Up to {@code limit} attempts to patch an image, the last recorded first. */
+  List<PatchAttempt> attempts(long imageId, long limit) throws CatalogException;
+
   /** See {@link CatalogChange.DefaultSet#isAutomatic}. False if the image is not pinned. */
   boolean isPinAutomatic(long imageId) throws CatalogException;
 

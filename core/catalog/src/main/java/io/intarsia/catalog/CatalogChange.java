@@ -16,6 +16,7 @@ public sealed interface CatalogChange {
    *
    * @param id a known image or the next image id, with an unused version number
    * @param imageName the image's current name; must be unused if the image is new
+   * @param status its state, and how it was made; {@link VersionStatus#NONE} in older records
    * @param owner applies only if the image is new
    * @param manifest fingerprint of the image manifest, 32 bytes; must not be modified
    * @param derivedFrom a known version, possibly removed, or null
@@ -34,13 +35,62 @@ public sealed interface CatalogChange {
       VersionSizes sizes,
       String sourceFormat,
       List<VersionFileSystem> fileSystems,
-      List<AccessGrant> access)
+      List<AccessGrant> access,
+      VersionStatus status)
       implements CatalogChange {
     public VersionAdded {
       CatalogLimits.requireFingerprint(manifest);
       created = CatalogLimits.requireTime(created);
       fileSystems = List.copyOf(fileSystems);
       access = List.copyOf(access);
+    }
+
+    /** Creates a change without a status, which the commit then adds. */
+    public VersionAdded(
+        VersionId id,
+        String imageName,
+        String owner,
+        byte[] manifest,
+        Instant created,
+        @Nullable String message,
+        @Nullable VersionId derivedFrom,
+        VersionSizes sizes,
+        String sourceFormat,
+        List<VersionFileSystem> fileSystems,
+        List<AccessGrant> access) {
+      this(
+          id,
+          imageName,
+          owner,
+          manifest,
+          created,
+          message,
+          derivedFrom,
+          sizes,
+          sourceFormat,
+          fileSystems,
+          access,
+          VersionStatus.NONE);
+    }
+
+    public VersionAdded withStatus(VersionStatus other) {
+      return new VersionAdded(
+          id,
+          imageName,
+          owner,
+          manifest,
+          created,
+          message,
+          derivedFrom,
+          sizes,
+          sourceFormat,
+          fileSystems,
+          access,
+          other);
+    }
+
+    public boolean hasStatus() {
+      return status.decision() != null;
     }
   }
 
@@ -186,6 +236,9 @@ public sealed interface CatalogChange {
 
   /** A live image has grown. */
   record LiveResized(long id, long virtualBytes) implements CatalogChange {}
+
+  /** An attempt of {@code patch} has begun or ended. */
+  record AttemptRecorded(long imageId, PatchAttempt attempt) implements CatalogChange {}
 
   /** A live image is gone, and its name free. */
   record LiveDiscarded(long id) implements CatalogChange {}

@@ -19,8 +19,8 @@ public record VersionStatus(
     @Nullable PatchProblem patchProblem) {
   public static final VersionStatus NONE = new VersionStatus(null, null, null, null, null, null);
 
-  private static final int MAX_TEXT = 1000;
-  private static final int MAX_NAME = 255;
+  static final int MAX_TEXT = 1000;
+  static final int MAX_NAME = 255;
   private static final int MAX_NAMES = 200;
 
   /** The status of one version, in a record. */
@@ -109,10 +109,18 @@ public record VersionStatus(
    * it. It has a meaning only in this store.
    *
    * @param from the number of the default version when the work began
-   * @param packages a hash of each package change
+   * @param packages a hash of each package version that it has gained since then, or has lost
    * @param passed identifies the tests that the version has passed; empty if none
+   * @param inputs null for a download, and for a version of release 0.8.0
+   * @param isAccounted whether its changes were checked, and any conflicts recorded
    */
-  public record PatchStep(Kind kind, int from, List<Long> packages, String passed) {
+  public record PatchStep(
+      Kind kind,
+      int from,
+      List<Long> packages,
+      String passed,
+      @Nullable PatchInputs inputs,
+      boolean isAccounted) {
     private static final int MAX_PACKAGES = 20_000;
 
     public enum Kind {
@@ -125,16 +133,35 @@ public record VersionStatus(
       packages = packages.stream().sorted().limit(MAX_PACKAGES).toList();
       passed = cut(passed, MAX_NAME);
     }
+
+    /** The step of a version that has just been made. */
+    public static PatchStep of(Kind kind, int from, @Nullable PatchInputs inputs) {
+      return new PatchStep(kind, from, List.of(), "", inputs, false);
+    }
+
+    public PatchStep accounted(List<Long> changed) {
+      return new PatchStep(kind, from, changed, passed, inputs, true);
+    }
+
+    public PatchStep withPassed(String tests) {
+      return new PatchStep(kind, from, packages, tests, inputs, isAccounted);
+    }
   }
 
   /**
-   * Why the latest run of {@code patch} could not update this version.
+   * Why the latest run of {@code patch} could not update this version, or not completely.
    *
    * @param text empty once a run has succeeded
+   * @param omissions what the run has left out; empty if it has failed altogether
    */
-  public record PatchProblem(String text, @Nullable RecordAuthor by) {
+  public record PatchProblem(String text, List<Omission> omissions, @Nullable RecordAuthor by) {
     public PatchProblem {
       text = cut(text, MAX_TEXT);
+      omissions = Omission.bounded(omissions);
+    }
+
+    public boolean isFailure() {
+      return !text.isEmpty() && omissions.isEmpty();
     }
   }
 
@@ -176,6 +203,11 @@ public record VersionStatus(
     return patchProblem == null ? "" : patchProblem.text;
   }
 
+  /** The omissions of {@link #patchProblem}. */
+  public List<Omission> omissions() {
+    return patchProblem == null ? List.of() : patchProblem.omissions;
+  }
+
   public VersionStatus withDecision(@Nullable Decision other) {
     return new VersionStatus(other, scan, boot, conflicts, patchStep, patchProblem);
   }
@@ -214,7 +246,8 @@ public record VersionStatus(
         patchStep,
         patchProblem == null
             ? null
-            : new PatchProblem(patchProblem.text, author.apply(patchProblem.by)));
+            : new PatchProblem(
+                patchProblem.text, patchProblem.omissions, author.apply(patchProblem.by)));
   }
 
   /** The parts that another store should take over, given its status of the same version. */
@@ -242,7 +275,7 @@ public record VersionStatus(
     return names.stream().limit(MAX_NAMES).map(name -> cut(name, MAX_NAME)).toList();
   }
 
-  private static String cut(String text, int limit) {
+  static String cut(String text, int limit) {
     return text.codePointCount(0, text.length()) <= limit
         ? text
         : text.substring(0, text.offsetByCodePoints(0, limit - 3)) + "...";

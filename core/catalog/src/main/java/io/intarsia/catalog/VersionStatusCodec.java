@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes a status for records and the catalog; see docs/internals/formats/record.md. */
+/**
+ * Encodes statuses and attempts for records and the catalog; see docs/internals/formats/record.md.
+ */
 public final class VersionStatusCodec {
   private VersionStatusCodec() {}
 
@@ -38,6 +40,12 @@ public final class VersionStatusCodec {
       writeOptional(out, status.conflicts(), VersionStatusCodec::writeConflicts);
       writeOptional(out, status.patchStep(), VersionStatusCodec::writeStep);
       writeOptional(out, status.patchProblem(), VersionStatusCodec::writeProblem);
+      if (isExtended(status)) {
+        PatchStep step = status.patchStep();
+        writeOptional(out, step == null ? null : step.inputs(), VersionStatusCodec::writeInputs);
+        out.writeBoolean(step != null && step.isAccounted());
+        writeOmissions(out, status.omissions());
+      }
     } catch (IOException e) {
       throw new IllegalArgumentException("a text in a version's status is too long", e);
     }
@@ -60,7 +68,10 @@ public final class VersionStatusCodec {
                   ? new Conflicts(in.readInt(), readList(in, () -> in.readUTF()), readAuthor(in))
                   : null,
               in.readBoolean() ? readStep(in) : null,
-              in.readBoolean() ? new PatchProblem(in.readUTF(), readAuthor(in)) : null);
+              in.readBoolean() ? new PatchProblem(in.readUTF(), List.of(), readAuthor(in)) : null);
+      if (in.available() > 0) {
+        status = readExtension(in, status);
+      }
       if (in.read() >= 0) {
         throw new IllegalArgumentException("a version's status has trailing data");
       }
@@ -68,6 +79,94 @@ public final class VersionStatusCodec {
     } catch (IOException e) {
       throw new IllegalArgumentException("a version's status is malformed", e);
     }
+  }
+
+  /** Whether a status has fields that records before version 13 lack. */
+  public static boolean isExtended(VersionStatus status) {
+    PatchStep step = status.patchStep();
+    return (step != null && (step.inputs() != null || step.isAccounted()))
+        || !status.omissions().isEmpty();
+  }
+
+  private static VersionStatus readExtension(DataInputStream in, VersionStatus status)
+      throws IOException {
+    PatchInputs inputs = in.readBoolean() ? readInputs(in) : null;
+    boolean isAccounted = in.readBoolean();
+    List<Omission> omissions = readOmissions(in);
+    PatchStep step = status.patchStep();
+    PatchProblem problem = status.patchProblem();
+    return new VersionStatus(
+        status.decision(),
+        status.scan(),
+        status.boot(),
+        status.conflicts(),
+        step == null
+            ? null
+            : new PatchStep(
+                step.kind(), step.from(), step.packages(), step.passed(), inputs, isAccounted),
+        problem == null ? null : new PatchProblem(problem.text(), omissions, problem.by()));
+  }
+
+  public static byte[] encodeAttempt(PatchAttempt attempt) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      writeInputs(out, attempt.inputs());
+      out.writeInt(attempt.from());
+      writeOptional(out, attempt.to(), DataOutputStream::writeInt);
+      out.writeUTF(attempt.result().name());
+      out.writeUTF(attempt.reason());
+      writeOmissions(out, attempt.omissions());
+      writeAuthor(out, attempt.by());
+    } catch (IOException e) {
+      throw new IllegalArgumentException("a text in an attempt is too long", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Throws {@link IllegalArgumentException} if the data is not a valid attempt. */
+  public static PatchAttempt decodeAttempt(byte[] bytes) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      PatchAttempt attempt =
+          new PatchAttempt(
+              readInputs(in),
+              in.readInt(),
+              in.readBoolean() ? in.readInt() : null,
+              PatchAttempt.Result.valueOf(in.readUTF()),
+              in.readUTF(),
+              readOmissions(in),
+              readAuthor(in));
+      if (in.read() >= 0) {
+        throw new IllegalArgumentException("an attempt has trailing data");
+      }
+      return attempt;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("an attempt is malformed", e);
+    }
+  }
+
+  private static void writeInputs(DataOutputStream out, PatchInputs inputs) throws IOException {
+    out.writeUTF(inputs.attempt());
+    out.writeUTF(inputs.source());
+    out.writeUTF(inputs.changes());
+  }
+
+  private static PatchInputs readInputs(DataInputStream in) throws IOException {
+    return new PatchInputs(in.readUTF(), in.readUTF(), in.readUTF());
+  }
+
+  private static void writeOmissions(DataOutputStream out, List<Omission> omissions)
+      throws IOException {
+    writeList(
+        out,
+        omissions,
+        (to, each) -> {
+          to.writeUTF(each.cause().name());
+          to.writeUTF(each.name());
+        });
+  }
+
+  private static List<Omission> readOmissions(DataInputStream in) throws IOException {
+    return readList(in, () -> new Omission(Omission.Cause.valueOf(in.readUTF()), in.readUTF()));
   }
 
   private static void writeDecision(DataOutputStream out, Decision decision) throws IOException {
@@ -131,7 +230,9 @@ public final class VersionStatusCodec {
         PatchStep.Kind.valueOf(in.readUTF()),
         in.readInt(),
         readList(in, in::readLong),
-        in.readUTF());
+        in.readUTF(),
+        null,
+        false);
   }
 
   private static void writeProblem(DataOutputStream out, PatchProblem problem) throws IOException {

@@ -44,8 +44,11 @@ public interface RecordLog {
   /** The format of records that add a version with its trust. */
   int TRUST_VERSION = 12;
 
+  /** The format of records that add a version with its state, or concern an attempt of patch. */
+  int ATTEMPT_VERSION = 13;
+
   /** The newest format that this release reads. */
-  int NEWEST_VERSION = TRUST_VERSION;
+  int NEWEST_VERSION = ATTEMPT_VERSION;
 
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;

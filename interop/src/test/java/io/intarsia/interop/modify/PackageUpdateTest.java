@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.network.NetworkAccess;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
 import io.intarsia.interop.Kernel;
@@ -27,8 +29,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +50,7 @@ class PackageUpdateTest {
   private final Path directory;
   private final Cli cli;
   private final AptMirror mirror;
+  private final Set<String> withdrawn = new HashSet<>();
   private Duration timeout = Duration.ofMinutes(10);
 
   PackageUpdateTest(@TempDir Path directory) throws IOException {
@@ -85,7 +91,7 @@ class PackageUpdateTest {
             "linux-image-6.1.0-10-amd64 10",
             "linux-image-6.1.0-9-amd64 removed",
             "linux-image-amd64 10");
-    assertThat(declined.keptBack()).containsExactly("held", "library");
+    assertThat(declined.omissions()).containsExactly(new Omission(Cause.KEPT_BACK, "library"));
 
     assertThat(update("base", true).pending()).isEqualTo(declined.pending());
     assertThat(AptMirror.installed(cli, "base@2"))
@@ -275,6 +281,49 @@ class PackageUpdateTest {
   }
 
   @Test
+  void leavesOutWithdrawnVersionsAndDeadSources() throws IOException {
+    for (String version : List.of("1", "2", "3", "4")) {
+      mirror.publish("app", version);
+    }
+    withdrawn.addAll(List.of("app 3", "app 4"));
+    checkIn(
+        "echo 'deb [trusted=yes] file:/gone ./' >etc/apt/sources.list.d/vendor.list;"
+            + " mkdir -p var/lib/snapd/snaps; touch var/lib/snapd/snaps/lxd_7.snap",
+        "app_1");
+    assertThat(update("base", true).omissions())
+        .containsExactly(
+            new Omission(Cause.WITHDRAWN, "app 3"),
+            new Omission(Cause.WITHDRAWN, "app 4"),
+            new Omission(Cause.UNREACHABLE, "file:/gone"),
+            new Omission(Cause.SNAP, "lxd"));
+    assertThat(AptMirror.installed(cli, "base@2")).containsExactly("app 2");
+
+    withdrawn.clear();
+    String pin =
+        "printf 'Package: *\\nPin: release o=Vendor\\nPin-Priority: 900\\n' >etc/apt/preferences";
+    cli.good("edit", "base", "--", "sh", "-c", pin);
+    assertThat(update("base", true).pending()).as("the dead source may be preferred").isEmpty();
+  }
+
+  @Test
+  void dnfLeavesOutWithdrawnVersionsAndDeadRepositories() throws IOException {
+    checkInWithDnf(
+        """
+        for each in 1 2 3; do define app V$each $each-1; done
+        build
+        setup tree app.V1
+        offer /srv packages/app.V2.rpm packages/app.V3.rpm
+        repository /srv
+        printf '%s\\n' '[vendor]' baseurl=file:///gone >tree/etc/yum.repos.d/vendor.repo
+        """);
+    withdrawn.add("app 3-1");
+    assertThat(update("base", true).omissions())
+        .containsExactly(
+            new Omission(Cause.WITHDRAWN, "app 3-1"), new Omission(Cause.UNREACHABLE, "vendor"));
+    assertThat(AptMirror.installed(cli, "base@2")).containsExactly("app 2-1");
+  }
+
+  @Test
   void aPhasedUpdateWaitsUnlessTheImageAsksForIt() throws IOException {
     for (String name : List.of("plain", "stopped")) {
       mirror.publish(name, "1");
@@ -282,7 +331,7 @@ class PackageUpdateTest {
     mirror.publish("plain", "2");
     mirror.publish("stopped", "2", "Phased-Update-Percentage: 0");
     checkIn("", "plain_1 stopped_1");
-    assertThat(update("base", true).keptBack()).isEmpty();
+    assertThat(update("base", true).omissions()).isEmpty();
     assertThat(AptMirror.installed(cli, "base@2")).containsExactly("plain 2", "stopped 1");
 
     String asks = "echo 'APT::Get::Always-Include-Phased-Updates true;' >>etc/apt/apt.conf";
@@ -395,13 +444,14 @@ class PackageUpdateTest {
 
     UpdateResult result = update("base", true);
     assertThat(result.pending()).containsExactly("app 2-1", "kernel 2-1");
-    assertThat(result.keptBack()).containsExactly("held");
+    assertThat(result.omissions()).isEmpty();
     assertThat(AptMirror.installed(cli, "base@2"))
         .containsExactly("app 2-1", "held 1-1", "kernel 2-1");
     assertThat(update("base", true).pending()).isEmpty();
 
     cli.good("edit", "base", "--", "rm", "-r", "srv");
-    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("repomd.xml");
+    assertThat(update("base", true).omissions())
+        .containsExactly(new Omission(Cause.UNREACHABLE, "updates"));
   }
 
   @Test
@@ -439,7 +489,9 @@ class PackageUpdateTest {
         "sh",
         "-c",
         "mkdir -p etc/dnf/vars; echo chosen >etc/dnf/vars/releasever");
-    assertThat(update("base", false).pending()).containsExactly("app 2-1");
+    UpdateResult frozen = update("base", false);
+    assertThat(frozen.pending()).containsExactly("app 2-1");
+    assertThat(frozen.omissions()).containsExactly(new Omission(Cause.FROZEN, "app"));
   }
 
   /** The script builds the system in {@code tree}. */
@@ -480,7 +532,9 @@ class PackageUpdateTest {
     Path temporary = Files.createDirectories(directory.resolve("temporary"));
     UpdateRequest request =
         new UpdateRequest(
-            _ -> proceeds, _ -> new CommitRequest(null, "update", null, false), timeout);
+            withdrawn::contains,
+            _ -> Optional.of(new CommitRequest(null, "update", null, false)).filter(_ -> proceeds),
+            timeout);
     try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library)) {
       return new PackageUpdate(systems(library, images))

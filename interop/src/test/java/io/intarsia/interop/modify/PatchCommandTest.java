@@ -91,7 +91,7 @@ class PatchCommandTest {
         .noneMatch(each -> each.contains("6.1.0-9"));
     assertThat(cli.json("versions", "web")).hasSize(2);
 
-    assertThat(cli.run("default", "base@1").err()).contains("hold any package");
+    assertThat(cli.run("default", "base@1").err()).contains("--retry");
     assertThat(
             cli.run(
                     "patch",
@@ -120,7 +120,7 @@ class PatchCommandTest {
         "checkin",
         mirror.disk("app", "", "agent_1 plugin1_1 plugin2_1 plugin3_1 plugin4_1"),
         "app");
-    assertThat(patch(1, "app --no-boot", "failed").at("/0/reason").asString())
+    assertThat(patch(1, "app --no-boot", "rejected").at("/0/reason").asString())
         .isEqualTo(
             "the update of agent failed: no licence; to leave it out, run 'intarsia edit app --test-boot --chroot -- apt-mark hold agent'");
 
@@ -129,7 +129,7 @@ class PatchCommandTest {
     String fills = "yes | head -c $((42 - $(du -sm . | cut -f1)))M >filler";
     cli.good("checkin", mirror.disk("base", "", "big_1"), "base");
     cli.good("checkin", mirror.disk("web", fills, "big_1"), "web", "--derived-from", "base");
-    assertThat(patch(1, "base web --no-boot", "released", "failed").at("/1/reason").asString())
+    assertThat(patch(1, "base web --no-boot", "released", "rejected").at("/1/reason").asString())
         .isEqualTo(
             "the update of big failed: the image's file system / is full; make room with 'intarsia edit web --grow +1G'");
   }
@@ -161,7 +161,10 @@ class PatchCommandTest {
     mirror.publish("app", "3");
     assertThat(patch(1, "base", "rejected").at("/0/boot/result").asString()).isEqualTo("failed");
     mirror.close();
-    patch(1, "base", "failed");
+    assertThat(patch(5, "base", "incomplete").at("/0/notUpdated/0/cause").asString())
+        .isEqualTo("unreachable");
+    assertThat(cli.json("show", "base").at("/status/notUpdated/0/name").asString())
+        .contains(mirror.address());
     assertThat(cli.json("show", "base").get("version").asInt()).isEqualTo(1);
   }
 }

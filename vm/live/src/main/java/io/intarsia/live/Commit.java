@@ -63,6 +63,7 @@ final class Commit {
             .keepDefault(commit.keepDefault())
             .newestSeen(commit.newestSeen())
             .trust(trust)
+            .patchStep(commit.patchStep())
             .build();
     ChangedDisk changed =
         new ChangedDisk(

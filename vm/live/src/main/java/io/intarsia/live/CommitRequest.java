@@ -1,5 +1,6 @@
 package io.intarsia.live;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +12,25 @@ import org.jspecify.annotations.Nullable;
  * @param derivedFrom the parent of the new version; null for the backing version
  * @param keepDefault whether to keep the current default version
  * @param newestSeen see {@link io.intarsia.library.checkin.CheckInRequest#newestSeen}
+ * @param patchStep see {@link io.intarsia.library.checkin.CheckInRequest#patchStep}
  */
 public record CommitRequest(
     @Nullable String image,
     @Nullable String message,
     @Nullable ImageReference derivedFrom,
     boolean keepDefault,
-    @Nullable Integer newestSeen) {
+    @Nullable Integer newestSeen,
+    VersionStatus.@Nullable PatchStep patchStep) {
   /** Creates a request that does not check for concurrent changes. */
   public CommitRequest(
       @Nullable String image,
       @Nullable String message,
       @Nullable ImageReference derivedFrom,
       boolean keepDefault) {
-    this(image, message, derivedFrom, keepDefault, null);
+    this(image, message, derivedFrom, keepDefault, null, null);
+  }
+
+  public CommitRequest withPatchStep(VersionStatus.@Nullable PatchStep step) {
+    return new CommitRequest(image, message, derivedFrom, keepDefault, newestSeen, step);
   }
 }

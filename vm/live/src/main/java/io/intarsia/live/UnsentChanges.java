@@ -69,7 +69,8 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
         options.message() == null ? saved.getProperty("message") : options.message(),
         parent == null ? null : ImageReference.parse(parent),
         options.keepDefault() || Boolean.parseBoolean(saved.getProperty("keepDefault")),
-        seen == null || isRedirected ? null : Integer.valueOf(seen));
+        seen == null || isRedirected ? null : Integer.valueOf(seen),
+        null);
   }
 
   /** Commits a kept live image, and discards it. */

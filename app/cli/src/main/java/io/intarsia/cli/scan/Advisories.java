@@ -74,6 +74,11 @@ public final class Advisories implements Closeable {
     }
   }
 
+  /** Whether an error means that advisories could not be loaded. */
+  boolean isOutage(IOException error) {
+    return failures.containsValue(error);
+  }
+
   private void readGiven(Path path) throws IOException {
     AdvisoryFiles.Read read = files.add(path);
     if (read.documents() == 0) {

@@ -1,5 +1,6 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.terminal.Shortening;
@@ -7,9 +8,11 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.scan.VersionScan.Vulnerability;
 import io.intarsia.packages.filter.FindingFilter;
+import io.intarsia.remote.protocol.Failure;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,6 +57,27 @@ public final class VersionScanner implements Closeable {
         report.warnings(),
         report.outcome(0, report.isComplete()),
         report.counts(0, report.isComplete()));
+  }
+
+  /** Like {@link #scan}, but an unavailable feed gives an incomplete scan without findings. */
+  public VersionScan scanDespiteOutage(LibraryServices library, ImageReference version)
+      throws IOException {
+    try {
+      return scan(library, version);
+    } catch (IOException e) {
+      if (!advisories.isOutage(e) || Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      List<String> problem = List.of(Failure.of(e).message());
+      var counts = new VersionStatus.Scan(false, 0, new VersionStatus.Fixable(0, 0, 0, 0, 0), null);
+      return new VersionScan(
+          List.of(),
+          problem,
+          problem,
+          List.of(),
+          ScanOutcome.of(version, false, List.of()),
+          counts);
+    }
   }
 
   private static Vulnerability vulnerability(Finding finding) {

@@ -4,9 +4,14 @@ import static io.intarsia.cli.patch.SimulatedOperations.BASE;
 import static io.intarsia.cli.patch.SimulatedOperations.BUILD;
 import static io.intarsia.cli.patch.SimulatedOperations.CLASH;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.Omission.Cause;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.notify.Alert;
@@ -22,7 +27,6 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.maintain.patch.Family;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
-import io.intarsia.maintain.patch.PatchOutcome.Result;
 import io.intarsia.maintain.patch.PatchRun;
 import io.intarsia.packages.advisory.Severity;
 import io.intarsia.server.alert.HealthCheck;
@@ -56,7 +60,9 @@ class PatchRunTest {
   /** The default versions that a user has chosen, or that have been checked. */
   private final Map<String, ImageReference> accepted = new HashMap<>();
 
-  private final Set<Map<String, Integer>> withdrawn = new HashSet<>();
+  /** For each image, the package versions that a rollback has taken out of it. */
+  private final Map<String, Set<String>> withdrawn = new HashMap<>();
+
   private final Set<ImageReference> rejected = new HashSet<>();
   private final Set<Result> seen = EnumSet.noneOf(Result.class);
 
@@ -116,6 +122,7 @@ class PatchRunTest {
       seen.add(outcome.result());
       assertThat(String.valueOf(outcome.reason())).doesNotContain("java.");
       if (outcome.after().state() == ReleaseState.REJECTED) {
+        assertThat(outcome.reason()).doesNotContain("timeout");
         rejected.add(Objects.requireNonNull(outcome.to()).reference());
       }
     }
@@ -231,18 +238,90 @@ class PatchRunTest {
     library.remove(defaultOf("db"), false);
     assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("withdrawn");
     assertThat(library.versions("db")).hasSize(1);
+    edit("db", "db", packages -> packages.put("unrelated", 1));
+    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("withdrawn");
   }
 
   @Test
-  void anEditEndsARollbackOnlyIfItChangesTheUpdate() throws IOException {
+  void aWithdrawnPackageStaysOutOfTheFamilyWhateverElseChanges() throws IOException {
+    publish("web");
+    patch();
+    library.setDefault("shop", 1);
+    library.setDefault("web", 1);
+    edit("web", "web", packages -> packages.put("unrelated", 1));
     publish(BASE);
-    publish("db");
-    patch(DEFAULTS, List.of("db"));
+    assertThat(patch()).isEqualTo("released released released released");
+    assertThat(world.read(defaultOf("shop"))).containsEntry(BASE, 2).containsEntry("web", 1);
+    assertThat(status("web").omissions()).containsExactly(new Omission(Cause.WITHDRAWN, "web 2"));
+    assertThat(patchWithoutWork()).isEqualTo("current withdrawn withdrawn current");
+
+    patch(new PatchOptions(false, false, true, true, true, null, null), List.of("web", "shop"));
+    assertThat(world.read(defaultOf("shop"))).containsEntry("web", 2);
+    assertThat(patchWithoutWork()).isEqualTo("current current current current");
+  }
+
+  @Test
+  void aBaseThatWouldUndoARollbackIsLeftOutButOtherUpdatesAreNot() throws IOException {
+    publish(BASE);
+    patch();
     library.setDefault("db", 1);
-    edit("db", "db", packages -> packages.put("unrelated", 1));
-    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("withdrawn");
-    edit("db", "db", packages -> packages.remove("db"));
-    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("released");
+    edit(BASE, BASE, packages -> packages.put("motd", 1));
+    publish("db");
+    assertThat(patch()).endsWith("released");
+    assertThat(world.read(defaultOf("db"))).containsEntry(BASE, 1).containsEntry("db", 2);
+    publish(BASE);
+    assertThat(patch()).endsWith("released");
+    assertThat(world.read(defaultOf("db"))).containsEntry(BASE, 3).containsKey("motd");
+  }
+
+  @Test
+  void aFaultOfTheHostIsRetriedButOneOfTheUpdateIsNot() throws IOException {
+    world.uninstallable.add(publish("shop"));
+    publish("db");
+    world.starved.add("db");
+    assertThat(patch()).isEqualTo("current current rejected failed");
+    world.starved.clear();
+    assertThat(patch()).isEqualTo("current current rejected released");
+    assertThat(world.installations).isEqualTo(2);
+    assertThat(results("shop")).containsExactly(Result.REJECTED);
+    assertThat(results("db")).containsExactly(Result.RELEASED, Result.FAILED);
+  }
+
+  @Test
+  void anIncompleteImageSaysWhatIsLeftAndBlocksNothing() throws IOException {
+    publish(BASE);
+    world.offline.add("web");
+    world.keptBack.add("db");
+    publish("db");
+    assertThat(patch()).isEqualTo("released released released released");
+    assertThat(patchWithoutWork()).isEqualTo("current incomplete current incomplete");
+    assertThat(patch(DEFAULTS, List.of("shop"))).isEqualTo("current");
+    assertThat(status("db").omissions()).containsExactly(new Omission(Cause.KEPT_BACK, "db"));
+    assertThat(alerts()).filteredOn(each -> each.kind() == Alert.Kind.PATCH).hasSize(2);
+  }
+
+  @Test
+  void aCandidateWhoseChangesWereNotAccountedForIsReplaced() throws IOException {
+    publish("db");
+    world.meanwhile =
+        _ -> {
+          if (library.versions("db").size() > 1) {
+            throw new Killed();
+          }
+        };
+    assertThatThrownBy(this::patch).isInstanceOf(Killed.class);
+    PatchAttempt killed = library.releases().attempts("db", 1).getFirst();
+    assertThat(killed.result()).isEqualTo(Result.UNFINISHED);
+    assertThat(Objects.requireNonNull(status("db@2").patchStep()).inputs())
+        .isEqualTo(killed.inputs());
+
+    world.meanwhile = _ -> {};
+    assertThat(patch()).endsWith("released");
+    assertThat(library.versions("db")).map(VersionSummary::version).containsExactly(1, 3);
+  }
+
+  private List<Result> results(String image) throws IOException {
+    return library.releases().attempts(image, 10).stream().map(PatchAttempt::result).toList();
   }
 
   @Test
@@ -356,12 +435,14 @@ class PatchRunTest {
             "night " + night + " of -Dintarsia.seed=" + seed + ": " + e.getMessage(), e);
       }
     }
-    assertThat(seen).contains(Result.REJECTED, Result.WITHDRAWN, Result.BLOCKED);
+    assertThat(seen)
+        .contains(
+            Result.REJECTED, Result.WITHDRAWN, Result.BLOCKED, Result.FAILED, Result.INCOMPLETE);
   }
 
   private void day(Random random) throws IOException {
     String image = IMAGES.get(random.nextInt(IMAGES.size()));
-    switch (random.nextInt(11)) {
+    switch (random.nextInt(12)) {
       case 0 -> world.upstream++;
       case 1 -> world.broken.add(publish(image));
       case 2 -> world.failing.add(publish(image));
@@ -369,6 +450,7 @@ class PatchRunTest {
       case 4, 5 -> goBack(image, random.nextBoolean());
       case 6 -> library.removeAllButLast(image, 1 + random.nextInt(4), false);
       case 7 -> library.gc(false, Progress.none());
+      case 8 -> world.uninstallable.add(publish(image));
       default -> publish(image);
     }
   }
@@ -380,8 +462,8 @@ class PatchRunTest {
             .filter(each -> each.status().state() == ReleaseState.RELEASED)
             .toList();
     if (releases.size() > 1) {
-      withdrawn.add(world.read(defaultOf(image)));
       VersionSummary previous = releases.get(releases.size() - 2);
+      withdraw(library.show(defaultOf(image)).summary(), previous);
       if (removes) {
         library.remove(defaultOf(image), false);
       } else {
@@ -392,17 +474,35 @@ class PatchRunTest {
     }
   }
 
+  /** Retention may have removed releases in between, whose packages are not withdrawn. */
+  private void withdraw(VersionSummary version, VersionSummary previous) throws IOException {
+    VersionStatus.PatchStep step = version.status().patchStep();
+    if (step != null && step.isAccounted() && step.from() == previous.version()) {
+      Set<String> brought = new HashSet<>(world.packages(version.reference()));
+      brought.removeAll(world.packages(previous.reference()));
+      withdrawn.computeIfAbsent(version.image(), _ -> new HashSet<>()).addAll(brought);
+    }
+  }
+
   private void night(Random random) throws IOException {
+    String victim = IMAGES.get(random.nextInt(IMAGES.size()));
+    switch (random.nextInt(8)) {
+      case 0, 1 -> world.starved.add(victim);
+      case 2, 3 -> world.offline.add(victim);
+      case 4 -> world.feedProblems = List.of("the feed is down");
+      default -> {}
+    }
     world.meanwhile =
         image -> {
           int event = random.nextInt(25);
-          if (event < 3) {
+          if (event < 4) {
             world.meanwhile = _ -> {};
           }
           switch (event) {
             case 0 -> throw new Killed();
             case 1 -> patch();
             case 2 -> goBack(image, random.nextBoolean());
+            case 3 -> throw new IOException("the store is full");
             default -> checkReleases();
           }
         };
@@ -412,6 +512,9 @@ class PatchRunTest {
       // The next night takes up the work.
     }
     world.meanwhile = _ -> {};
+    world.starved.clear();
+    world.offline.clear();
+    world.feedProblems = List.of();
     checkReleases();
   }
 
@@ -422,7 +525,9 @@ class PatchRunTest {
         Map<String, Integer> packages = world.read(version);
         assertThat(version).isIn(world.booted);
         assertThat(rejected).doesNotContain(version);
-        assertThat(withdrawn).as("withdrawn before %s", version).doesNotContain(packages);
+        assertThat(SimulatedOperations.lines(packages))
+            .as("withdrawn before %s", version)
+            .noneMatch(withdrawn.getOrDefault(image, Set.of())::contains);
         assertThat(SimulatedOperations.lines(packages))
             .noneMatch(world.broken::contains)
             .noneMatch(world.failing::contains);

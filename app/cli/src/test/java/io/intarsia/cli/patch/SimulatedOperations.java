@@ -3,7 +3,10 @@ package io.intarsia.cli.patch;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -13,6 +16,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,9 +60,22 @@ final class SimulatedOperations implements PatchOperations {
   /** Packages whose service fails. */
   final Set<String> failing = new HashSet<>();
 
+  /** Packages whose installation fails. */
+  final Set<String> uninstallable = new HashSet<>();
+
+  /** The names of packages whose update a dependency prevents. */
+  final Set<String> keptBack = new HashSet<>();
+
+  /** The images whose repository is down. */
+  final Set<String> offline = new HashSet<>();
+
+  /** The images whose boot test times out, because the host is overloaded. */
+  final Set<String> starved = new HashSet<>();
+
   final List<ImageReference> booted = new ArrayList<>();
   List<String> feedProblems = List.of();
   int upstream = 1;
+  int installations;
   boolean reportsServices = true;
 
   /** Runs before and after each operation that takes long. */
@@ -64,6 +83,7 @@ final class SimulatedOperations implements PatchOperations {
 
   private final LibraryServices library;
   private final Path file;
+  private final Map<ImageReference, Map<String, Integer>> disks = new HashMap<>();
 
   SimulatedOperations(LibraryServices library, Path file) {
     this.library = library;
@@ -71,6 +91,13 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   Map<String, Integer> read(ImageReference version) throws IOException {
+    if (!disks.containsKey(version)) {
+      disks.put(version, readDisk(version));
+    }
+    return new TreeMap<>(disks.get(version));
+  }
+
+  private Map<String, Integer> readDisk(ImageReference version) throws IOException {
     byte[] bytes = new byte[DISK_BYTES];
     try (ByteSource disk = library.openDisk(version, 0)) {
       disk.read(0, bytes, 0, bytes.length);
@@ -103,10 +130,13 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   private ImageReference candidate(
-      String image, ImageReference parent, Map<String, Integer> packages) throws IOException {
+      String image, ImageReference parent, Map<String, Integer> packages, PatchStep step)
+      throws IOException {
     meanwhile.accept(image);
     ImageReference created =
-        store(CheckInRequest.builder(image).derivedFrom(parent).keepDefault(true), packages);
+        store(
+            CheckInRequest.builder(image).derivedFrom(parent).keepDefault(true).patchStep(step),
+            packages);
     meanwhile.accept(image);
     return created;
   }
@@ -141,7 +171,10 @@ final class SimulatedOperations implements PatchOperations {
 
   @Override
   public Rebased rebase(
-      ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      ImageReference version,
+      @Nullable ImageReference oldBase,
+      ImageReference newBase,
+      PatchStep step)
       throws IOException {
     Map<String, Integer> packages = read(version);
     List<String> conflicts = packages.containsKey(CLASH) ? List.of("/etc/clash") : List.of();
@@ -149,7 +182,7 @@ final class SimulatedOperations implements PatchOperations {
     theirs.remove(CLASH);
     theirs.keySet().removeIf(name -> packages.containsKey(HOLD + name));
     packages.putAll(theirs);
-    return new Rebased(candidate(version.name(), newBase, packages), conflicts);
+    return new Rebased(candidate(version.name(), newBase, packages, step), conflicts);
   }
 
   @Override
@@ -173,16 +206,39 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   @Override
-  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+  public Upgraded upgrade(
+      ImageReference version,
+      Predicate<String> isWithdrawn,
+      IoFunction<List<String>, Optional<PatchStep>> begin)
       throws IOException {
+    if (offline.contains(version.name())) {
+      return new Upgraded(List.of(), List.of(new Omission(Cause.UNREACHABLE, "mirror")), null);
+    }
     Map<String, Integer> packages = read(version);
-    List<String> changes = lines(pending(packages));
-    packages.putAll(pending(packages));
+    Map<String, Integer> plan = new TreeMap<>();
+    List<Omission> omissions = new ArrayList<>();
+    pending(packages)
+        .forEach((name, number) -> {
+          if (isWithdrawn.test(name + " " + number)) {
+            omissions.add(new Omission(Cause.WITHDRAWN, name + " " + number));
+          } else if (keptBack.contains(name)) {
+            omissions.add(new Omission(Cause.KEPT_BACK, name));
+          } else {
+            plan.put(name, number);
+          }
+        });
+    List<String> changes = lines(plan);
+    Optional<PatchStep> step = changes.isEmpty() ? Optional.empty() : begin.apply(changes);
+    if (step.isEmpty()) {
+      return new Upgraded(changes, omissions, null);
+    }
+    installations++;
+    if (!Collections.disjoint(changes, uninstallable)) {
+      throw new BadChangeException("a script failed");
+    }
+    packages.putAll(plan);
     return new Upgraded(
-        changes,
-        changes.isEmpty() || !proceeds.apply(changes)
-            ? null
-            : candidate(version.name(), version, packages));
+        changes, omissions, candidate(version.name(), version, packages, step.get()));
   }
 
   @Override
@@ -201,17 +257,27 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   @Override
-  public VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException {
+  public Booted boot(
+      @Nullable ImageReference previous, ImageReference version, @Nullable String test)
+      throws IOException {
     List<String> packages = lines(read(version));
     meanwhile.accept(version.name());
+    if (starved.contains(version.name())) {
+      return new Booted(
+          new VersionStatus.Boot(
+              VersionStatus.Boot.Result.UNKNOWN, "timeout", false, List.of(), null),
+          "the host is overloaded");
+    }
     booted.add(version);
-    return new VersionStatus.Boot(
-        Collections.disjoint(packages, broken)
-            ? VersionStatus.Boot.Result.PASSED
-            : VersionStatus.Boot.Result.FAILED,
-        "simulated",
-        reportsServices,
-        packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
+    return new Booted(
+        new VersionStatus.Boot(
+            Collections.disjoint(packages, broken)
+                ? VersionStatus.Boot.Result.PASSED
+                : VersionStatus.Boot.Result.FAILED,
+            "simulated",
+            reportsServices,
+            packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
+            null),
         null);
   }
 

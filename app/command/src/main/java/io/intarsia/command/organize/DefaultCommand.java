@@ -103,8 +103,7 @@ public final class DefaultCommand extends LibraryCommand {
             program.note(name + "@" + number + " is now the default, although it " + objection));
     if (before.stream().anyMatch(each -> each.version() > number && isPatchRelease(each))) {
       program.hint(
-          "'patch' will not repeat the withdrawn update, but its next update includes the same packages and moves the pin;"
-              + " hold any package that must stay out");
+          "'patch' keeps the withdrawn package versions out until you give it --retry; any other update moves the pin");
     }
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
     String outcome =

@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
@@ -8,6 +9,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
+import io.intarsia.library.status.OmissionText;
 import io.intarsia.library.status.ShortList;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +36,18 @@ public final class StatusReport {
       json.object("conflicts").put("count", conflicts.count()).put("paths", conflicts.paths());
       author(json, conflicts.by()).endObject();
     }
-    json.put("patchProblem", orNull(status.problem())).endObject();
+    json.put("patchProblem", orNull(status.problem()));
+    omissions(json, status.omissions());
+    json.endObject();
+  }
+
+  /** Adds the key {@code notUpdated}. */
+  public static void omissions(JsonOutput json, List<Omission> omissions) {
+    json.array(
+        "notUpdated",
+        omissions,
+        (out, each) ->
+            out.object().put("cause", each.cause().word()).put("name", each.name()).endObject());
   }
 
   public static void scan(JsonOutput json, String key, VersionStatus.@Nullable Scan scan) {
@@ -102,8 +115,10 @@ public final class StatusReport {
           signed(ShortList.of(conflicts.paths(), conflicts.count()), conflicts.by()));
     }
     VersionStatus.PatchProblem problem = status.patchProblem();
-    if (problem != null && !problem.text().isEmpty()) {
+    if (problem != null && problem.isFailure()) {
       text.pair(width, "not patched", signed(problem.text(), problem.by()));
+    } else if (problem != null && !problem.omissions().isEmpty()) {
+      text.pair(width, "not updated", signed(OmissionText.of(problem.omissions()), problem.by()));
     }
   }
 

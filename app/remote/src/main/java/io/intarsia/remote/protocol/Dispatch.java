@@ -188,6 +188,8 @@ public final class Dispatch {
       case RELEASE_RECORD -> releases().record(arg());
       case RELEASE_FINISH -> result = releases().release(arg());
       case RELEASE_DISCARD -> releases().discard(arg());
+      case RELEASE_RECORD_ATTEMPT -> releases().recordAttempt(arg(), arg());
+      case RELEASE_ATTEMPTS -> result = releases().attempts(arg(), intArg());
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());

@@ -152,6 +152,8 @@ public enum Operation {
   RELEASE_RECORD(ReleaseService.class),
   RELEASE_FINISH(ReleaseService.class),
   RELEASE_DISCARD(ReleaseService.class),
+  RELEASE_RECORD_ATTEMPT(ReleaseService.class),
+  RELEASE_ATTEMPTS(ReleaseService.class),
 
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),

@@ -243,7 +243,11 @@ public final class AlertRules {
                 Kind.PATCH,
                 image.id() + "@" + image.defaultVersion(),
                 image.name(),
-                "was not patched: " + problem + ".",
+                (status.status().omissions().isEmpty()
+                        ? "was not patched: "
+                        : "was not fully patched: ")
+                    + problem
+                    + ".",
                 List.of("images", image.name()),
                 "intarsia patch " + image.name()));
       }

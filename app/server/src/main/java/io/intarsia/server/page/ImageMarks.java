@@ -158,7 +158,10 @@ public record ImageMarks(
         "patch",
         Level.PROBLEM,
         "not patched",
-        "The last attempt to patch it failed" + (seesText ? ": " + problem.text() : "") + ".",
+        "The last attempt to patch it "
+            + (problem.isFailure() ? "failed" : "was incomplete")
+            + (seesText ? ": " + problem.text() : "")
+            + ".",
         problem.by(),
         image.newerStatus().state() == ReleaseState.WITHDRAWN
             ? List.of(

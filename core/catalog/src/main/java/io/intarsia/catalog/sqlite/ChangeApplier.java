@@ -86,6 +86,9 @@ record ChangeApplier(Database database) {
       case ImageRenamed renamed -> rename(renamed);
       case DefaultSet set -> setDefault(set);
       case CatalogChange.StatusChanged changed -> changeStatuses(changed.statuses());
+      case CatalogChange.AttemptRecorded recorded ->
+          AttemptRows.put(
+              database, requireImage(recorded.imageId()).id(), recordNumber, recorded.attempt());
       case ImageLocked locked -> lock(locked);
       case AccessChanged access ->
           DetailRows.grant(database, prepareDetails(access.imageId()), access.grants());
@@ -135,6 +138,9 @@ record ChangeApplier(Database database) {
             null);
     Versions.insert(database, version);
     FileSystems.replace(database, id, added.fileSystems());
+    if (added.hasStatus()) {
+      StatusRows.change(database, new VersionStatus.Entry(id, added.status()));
+    }
     if (isNew && !added.access().isEmpty()) {
       DetailRows.grant(database, prepareDetails(id.imageId()), added.access());
     }

@@ -46,7 +46,11 @@ final class Dump implements Catalog.RowCursor {
               Schema.STATUSES,
               StatusRows.SELECT + "ORDER BY s.image_id, s.number",
               StatusRows::readCanonical),
-          new Table(Schema.GROUPS, GroupRows.SELECT, GroupRows::readCanonical));
+          new Table(Schema.GROUPS, GroupRows.SELECT, GroupRows::readCanonical),
+          new Table(
+              Schema.ATTEMPTS,
+              AttemptRows.SELECT + "ORDER BY image_id, id",
+              AttemptRows::readCanonical));
 
   private final Database database;
   private int table;

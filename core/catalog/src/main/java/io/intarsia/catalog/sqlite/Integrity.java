@@ -33,6 +33,7 @@ final class Integrity {
     requireAbsentBefore(database, Schema.LOSSES, "lost_record");
     requireAbsentBefore(database, Schema.STATUSES, "version_status");
     requireAbsentBefore(database, Schema.GROUPS, "live_group");
+    requireAbsentBefore(database, Schema.ATTEMPTS, "patch_attempt");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.

@@ -38,7 +38,8 @@ record Schema(String folder, List<String> migrations, int required) {
               "V6__protected_versions.sql",
               "V7__lost_records.sql",
               "V8__version_status.sql",
-              "V9__disk_groups.sql"),
+              "V9__disk_groups.sql",
+              "V10__patch_attempts.sql"),
           3);
 
   /** The schema that has live images. */
@@ -58,6 +59,9 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** The schema in which live images can be grouped and resized. */
   static final int GROUPS = 9;
+
+  /** The schema that has the attempts of {@code patch}. */
+  static final int ATTEMPTS = 10;
 
   enum State {
     NEW,

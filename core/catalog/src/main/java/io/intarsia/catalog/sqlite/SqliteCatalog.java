@@ -14,6 +14,7 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.catalog.Neighbors;
+import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
@@ -250,6 +251,12 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized Map<VersionId, VersionStatus> statuses() throws CatalogException {
     return StatusRows.ofPresentVersions(database);
+  }
+
+  @Override
+  public synchronized List<PatchAttempt> attempts(long imageId, long limit)
+      throws CatalogException {
+    return AttemptRows.latest(database, imageId, limit);
   }
 
   @Override

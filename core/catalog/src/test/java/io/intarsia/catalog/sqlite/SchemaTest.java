@@ -199,13 +199,13 @@ class SchemaTest {
   void rejectsNewerSchemaWithoutModifyingFile() throws IOException {
     Path file = folder.resolve("catalog.db");
     try (Database database = new Opening(file, Schema.CURRENT, CatalogCipher.none()).forWriting()) {
-      database.execute("PRAGMA user_version = 10");
+      database.execute("PRAGMA user_version = 11");
     }
     byte[] before = Files.readAllBytes(file);
     for (Catalogs.Mode mode : Catalogs.Mode.values()) {
       assertThatThrownBy(() -> SqliteCatalog.open(file, mode, CatalogCipher.none()))
           .isInstanceOf(CatalogTooNewException.class)
-          .hasMessageContaining("schema version 10");
+          .hasMessageContaining("schema version 11");
     }
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     skips the check
  * @param trust that of the source, which only ever lowers the version's. Null stands for a file
  *     that the user vouches for, or for a guest's data if the disks are given as changes or as a VM
+ * @param patchStep how {@code patch} has made the changes; null for any other check-in
  */
 public record CheckInRequest(
     @Nullable Path file,
@@ -54,7 +56,8 @@ public record CheckInRequest(
     boolean keepFile,
     List<String> notes,
     @Nullable Integer newestSeen,
-    @Nullable VersionTrust trust) {
+    @Nullable VersionTrust trust,
+    VersionStatus.@Nullable PatchStep patchStep) {
   public CheckInRequest {
     drop = Set.copyOf(drop);
     allowedBacking = List.copyOf(allowedBacking);
@@ -90,7 +93,8 @@ public record CheckInRequest(
         .keepFile(keepFile)
         .notes(notes)
         .newestSeen(newestSeen)
-        .trust(trust);
+        .trust(trust)
+        .patchStep(patchStep);
   }
 
   /** Returns a copy with the given parent version. */
@@ -138,6 +142,7 @@ public record CheckInRequest(
     private List<String> notes = List.of();
     private @Nullable Integer newestSeen;
     private @Nullable VersionTrust trust;
+    private VersionStatus.@Nullable PatchStep patchStep;
 
     private Builder(String name) {
       this.name = name;
@@ -228,6 +233,11 @@ public record CheckInRequest(
       return this;
     }
 
+    public Builder patchStep(VersionStatus.@Nullable PatchStep patchStep) {
+      this.patchStep = patchStep;
+      return this;
+    }
+
     public CheckInRequest build() {
       return new CheckInRequest(
           file,
@@ -247,7 +257,8 @@ public record CheckInRequest(
           keepFile,
           notes,
           newestSeen,
-          trust);
+          trust,
+          patchStep);
     }
   }
 }

@@ -217,6 +217,10 @@ record VersionCommit(
 
   private CatalogChange.VersionAdded added(Catalog catalog, Stored stored) throws IOException {
     Image existing = catalog.image(request.name());
+    VersionStatus.PatchStep step = request.patchStep();
+    if (step != null && existing != null) {
+      workspace.permissions().requireRelease(existing); // a later run acts on it
+    }
     long imageId = existing == null ? catalog.nextImageId() : existing.id();
     VersionId id = new VersionId(imageId, catalog.nextVersionNumber(imageId));
     return new CatalogChange.VersionAdded(
@@ -232,7 +236,8 @@ record VersionCommit(
         stored.fileSystems(),
         existing == null
             ? workspace.permissions().initialAccess(workspace.store().settings().accessOfAll())
-            : List.of());
+            : List.of(),
+        step == null ? VersionStatus.NONE : VersionStatus.of(step));
   }
 
   /**

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogDamagedException;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -358,7 +360,11 @@ class RecordRepairTest {
             for (long number = 1; number <= RECORDS; number++) {
               VersionRecord entry = VersionRecordCodec.decode(records.read(number));
               assertThat(entry.author()).isNotNull();
-              records.restore(number, VersionRecordCodec.encode(VersionRecord.of(entry.change())));
+              CatalogChange change =
+                  entry.change() instanceof CatalogChange.VersionAdded added
+                      ? added.withStatus(VersionStatus.NONE)
+                      : entry.change();
+              records.restore(number, VersionRecordCodec.encode(VersionRecord.of(change)));
             }
             return RECORDS;
           });

@@ -99,7 +99,7 @@ class PushTest {
       assertThat(stored.read(0, (int) stored.size())).isEqualTo(Files.readAllBytes(file));
     }
     Path record = directory.resolve("to/records/0000000000000001.rec");
-    assertThat(Files.readAllBytes(record)[8]).isEqualTo((byte) RecordLog.TRUST_VERSION);
+    assertThat(Files.readAllBytes(record)[8]).isEqualTo((byte) RecordLog.ATTEMPT_VERSION);
   }
 
   @Test
@@ -189,7 +189,7 @@ class PushTest {
     Path record = directory.resolve("to/records/0000000000000001.rec");
     assertThat(Files.readAllBytes(record)[8])
         .as("older releases expect 1")
-        .isEqualTo((byte) RecordLog.TRUST_VERSION);
+        .isEqualTo((byte) RecordLog.ATTEMPT_VERSION);
     Stores.assertStored(to, "base", disks.resolve("v2"));
   }
 

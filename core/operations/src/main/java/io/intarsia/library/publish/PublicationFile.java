@@ -92,10 +92,11 @@ public record PublicationFile(Workspace workspace) {
     }
   }
 
-  /** Whether any publication gives access to a version. */
+  /** Whether any publication gives access to a version. Writes nothing, so a commit may ask. */
   public boolean includes(long image, long version) throws IOException {
-    return read().entries().stream()
-        .anyMatch(each -> each.image == image && each.readable.contains(version));
+    List<Entry> all = decode(ServiceFiles.read(workspace, NAME)).entries();
+    replay(all);
+    return all.stream().anyMatch(each -> each.image == image && each.readable.contains(version));
   }
 
   /** Brings the entries up to date, and returns whether that is worth saving. */

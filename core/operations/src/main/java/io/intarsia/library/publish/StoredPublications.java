@@ -160,12 +160,16 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       warnOfDeletedData(found, isExact, progress);
       long now = Instant.now().getEpochSecond();
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
-      file.replay(new ArrayList<>(List.of(entry))); // computing the digests can take minutes
-      if (!entry.readable.contains((long) found.number())) {
-        throw new LibraryException(
-            "nothing was published: the image was renamed, removed or given a new owner in the meantime");
-      }
-      file.change(entry::addTo);
+      file.change(all -> {
+        // Computing the digests can take minutes. The commit lock now keeps further changes out.
+        workspace.caughtUp(workspace.records());
+        file.replay(new ArrayList<>(List.of(entry)));
+        if (!entry.readable.contains((long) found.number())) {
+          throw new LibraryException(
+              "nothing was published: the image was renamed, removed or given a new owner in the meantime");
+        }
+        entry.addTo(all);
+      });
       return new Published(
           entry.describe(image.name()),
           name,

@@ -1,5 +1,6 @@
 package io.intarsia.library.status;
 
+import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
@@ -65,6 +66,15 @@ public interface ReleaseService {
   default void record(ImageReference version, VersionStatus change) throws IOException {
     record(List.of(new Report(version, change)));
   }
+
+  /** Adds an attempt to an image, or replaces the one with the same ID. */
+  void recordAttempt(String image, PatchAttempt attempt) throws IOException;
+
+  /**
+   * Up to {@code limit} attempts to patch an image, and at most 100, the latest first. Like its
+   * candidates, they exist only for its writers.
+   */
+  List<PatchAttempt> attempts(String image, int limit) throws IOException;
 
   /** Makes a version the default. Returns null, or else what has changed in the meantime. */
   @Nullable String release(Release release) throws IOException;

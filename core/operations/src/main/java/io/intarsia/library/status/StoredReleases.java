@@ -4,6 +4,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link ReleaseService} of a store that this process accesses directly. */
 public record StoredReleases(Workspaces workspaces) implements ReleaseService {
+  private static final int MAX_ATTEMPTS = 100;
+
   @Override
   public List<String> changeable() throws IOException {
     return workspaces.call(workspace ->
@@ -150,6 +153,31 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
     return entries;
   }
 
+  @Override
+  public void recordAttempt(String name, PatchAttempt attempt) throws IOException {
+    workspaces.run(workspace ->
+        workspace.commitAll(
+            null,
+            catalog -> {
+              Image image = VersionFinder.image(workspace.permissions(), catalog, name);
+              workspace.permissions().requireRelease(image);
+              return records(new CatalogChange.AttemptRecorded(image.id(), attempt));
+            }));
+  }
+
+  @Override
+  public List<PatchAttempt> attempts(String name, int limit) throws IOException {
+    return workspaces.call(workspace ->
+        workspace.read(catalog -> {
+          Image image = VersionFinder.image(workspace.permissions(), catalog, name);
+          if (workspace.permissions().isWriter(image)) {
+            return catalog.attempts(image.id(), Math.clamp(limit, 0, MAX_ATTEMPTS));
+          }
+          VersionFinder.view(workspace.readable(catalog), name); // fails if it has no release
+          return List.<PatchAttempt>of();
+        }));
+  }
+
   private static @Nullable Version present(Catalog catalog, Image image, ImageReference reference)
       throws IOException {
     Integer number = reference.version();
@@ -205,9 +233,6 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
 
   @Override
   public void discard(ImageReference reference) throws IOException {
-    if (workspaces.call(workspace -> isPublished(workspace, reference))) {
-      return;
-    }
     workspaces.run(workspace ->
         workspace.commitAll(
             null,
@@ -215,23 +240,15 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
               Image image = VersionFinder.image(workspace.permissions(), catalog, reference.name());
               workspace.permissions().requireRelease(image);
               Version version = present(catalog, image, reference);
-              return version != null && isDisposable(catalog, image, version)
+              return version != null
+                      && isDisposable(catalog, image, version)
+                      && !new PublicationFile(workspace).includes(image.id(), version.id().number())
                   ? List.of(
                       VersionRecord.of(
                           new CatalogChange.VersionRemoved(version.id(), workspace.now()),
                           List.of(RemovedVersions.EXPIRED)))
                   : List.of();
             }));
-  }
-
-  private static boolean isPublished(Workspace workspace, ImageReference version)
-      throws IOException {
-    Image image =
-        workspace.read(
-            catalog -> VersionFinder.image(workspace.permissions(), catalog, version.name()));
-    workspace.permissions().requireRelease(image);
-    Integer number = version.version();
-    return number != null && new PublicationFile(workspace).includes(image.id(), number);
   }
 
   private boolean isDisposable(Catalog catalog, Image image, Version version) throws IOException {

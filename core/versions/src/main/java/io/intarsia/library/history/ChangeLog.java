@@ -303,7 +303,10 @@ public final class ChangeLog {
       case CatalogChange.LiveRebased rebased ->
           isAutomatic(rebased) ? null : ofLive("commit", rebased.id(), rebased.base());
       case CatalogChange.LiveDiscarded discarded -> ofLive("discard", discarded.id(), null);
-      case CatalogChange.LiveGrouped _, CatalogChange.LiveResized _ -> null;
+      case CatalogChange.LiveGrouped _,
+          CatalogChange.LiveResized _,
+          CatalogChange.AttemptRecorded _ ->
+          null;
       case CatalogChange.RecordLost _, CatalogChange.LossAccepted _ -> null; // of no known image
     };
   }

@@ -9,8 +9,8 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.util.List;
 
-/** Encodes the fields of records that change the status of versions. */
-final class StatusChangeCodec {
+/** Encodes the fields of records with statuses of versions, or attempts of {@code patch}. */
+public final class StatusChangeCodec {
   private StatusChangeCodec() {}
 
   /** Whether a change needs the record format that has statuses. */
@@ -18,6 +18,33 @@ final class StatusChangeCodec {
     return change instanceof CatalogChange.StatusChanged
         || (change instanceof CatalogChange.DefaultSet set
             && (set.isAutomatic() || set.isFallback() || !set.statuses().isEmpty()));
+  }
+
+  /** Whether a change needs {@link RecordLog#ATTEMPT_VERSION}. */
+  public static boolean needsAttemptFormat(CatalogChange change) {
+    return change instanceof CatalogChange.AttemptRecorded
+        || (change instanceof CatalogChange.VersionAdded added && added.hasStatus())
+        || (change instanceof CatalogChange.StatusChanged changed
+            && changed.statuses().stream()
+                .anyMatch(each -> VersionStatusCodec.isExtended(each.status())));
+  }
+
+  static void write(BodyWriter body, VersionStatus status) {
+    body.bytes(VersionStatusCodec.encode(status));
+  }
+
+  static VersionStatus readStatus(BodyReader body) throws InvalidObjectException {
+    return VersionStatusCodec.decode(body.bytes(RecordLog.MAX_PAYLOAD));
+  }
+
+  static void write(BodyWriter body, CatalogChange.AttemptRecorded recorded) {
+    body.varint(recorded.imageId()).bytes(VersionStatusCodec.encodeAttempt(recorded.attempt()));
+  }
+
+  static CatalogChange.AttemptRecorded readAttempt(BodyReader body) throws InvalidObjectException {
+    return new CatalogChange.AttemptRecorded(
+        body.varint(Long.MAX_VALUE),
+        VersionStatusCodec.decodeAttempt(body.bytes(RecordLog.MAX_PAYLOAD)));
   }
 
   static void write(BodyWriter body, CatalogChange.DefaultSet set) {
@@ -29,7 +56,7 @@ final class StatusChangeCodec {
     body.varint(statuses.size());
     for (VersionStatus.Entry entry : statuses) {
       VersionRecordCodec.writeId(body, entry.id());
-      body.bytes(VersionStatusCodec.encode(entry.status()));
+      write(body, entry.status());
     }
   }
 
@@ -44,9 +71,6 @@ final class StatusChangeCodec {
     return body.list(
         RecordLog.MAX_PAYLOAD,
         3,
-        () ->
-            new VersionStatus.Entry(
-                VersionRecordCodec.readId(body),
-                VersionStatusCodec.decode(body.bytes(RecordLog.MAX_PAYLOAD))));
+        () -> new VersionStatus.Entry(VersionRecordCodec.readId(body), readStatus(body)));
   }
 }

@@ -43,6 +43,12 @@ public record VersionRecord(
         change, leftOut, notes, droppedBytes, dropped, maker, keepsFile, trust);
   }
 
+  /** A copy of this record with another change. */
+  public VersionRecord with(CatalogChange other) {
+    return new VersionRecord(
+        other, leftOut, notes, droppedBytes, dropped, author, keepsFile, trust);
+  }
+
   /** A copy that older releases can read. The trust that is decided from it is never higher. */
   public VersionRecord withoutTrust() {
     List<String> all = new ArrayList<>(notes);

@@ -45,6 +45,9 @@ public final class VersionRecordCodec {
   /** First byte: a version's trust follows, and then a payload of an earlier format. */
   private static final int TRUST_PREFIX = 33;
 
+  /** First byte: a payload of an earlier format follows, with a state or the data of an attempt. */
+  private static final int ATTEMPT_PREFIX = 34;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -70,6 +73,7 @@ public final class VersionRecordCodec {
   private static final int DEFAULT_SET_WITH_STATUS = 29;
   private static final int LIVE_GROUPED = 31;
   private static final int LIVE_RESIZED = 32;
+  private static final int ATTEMPT_RECORDED = 35;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -81,6 +85,9 @@ public final class VersionRecordCodec {
 
   public static byte[] encode(VersionRecord entry) {
     BodyWriter body = new BodyWriter();
+    if (StatusChangeCodec.needsAttemptFormat(entry.change())) {
+      body.u8(ATTEMPT_PREFIX);
+    }
     VersionTrust trust = entry.trust();
     if (trust != null) {
       Texts.write(body.u8(TRUST_PREFIX), trust.source().name());
@@ -114,6 +121,9 @@ public final class VersionRecordCodec {
         writeAdded(body.u8(hasAccess ? ADDED_WITH_ACCESS : ADDED), added);
         if (hasAccess) {
           DetailChangeCodec.writeGrants(body, added.access());
+        }
+        if (added.hasStatus()) {
+          StatusChangeCodec.write(body, added.status());
         }
       }
       case CatalogChange.VersionReplaced replaced -> {
@@ -174,6 +184,8 @@ public final class VersionRecordCodec {
           Texts.writeOptional(
               body.u8(DESCRIBED).varint(described.imageId()), described.description());
       case CatalogChange.ImageLabeled labeled -> DetailChangeCodec.write(body.u8(LABELED), labeled);
+      case CatalogChange.AttemptRecorded recorded ->
+          StatusChangeCodec.write(body.u8(ATTEMPT_RECORDED), recorded);
       case CatalogChange.RecordLost _ -> body.u8(LOST);
       case CatalogChange.LossAccepted accepted -> {
         body.u8(LOSS_ACCEPTED).varint(accepted.records().size());
@@ -195,6 +207,9 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
+    if (first == ATTEMPT_PREFIX) {
+      return RecordLog.ATTEMPT_VERSION;
+    }
     if (first == TRUST_PREFIX) {
       return RecordLog.TRUST_VERSION;
     }
@@ -230,6 +245,8 @@ public final class VersionRecordCodec {
     try {
       BodyReader body = new BodyReader(bytes);
       int prefix = body.u8();
+      boolean hasStatus = prefix == ATTEMPT_PREFIX;
+      prefix = hasStatus ? body.u8() : prefix;
       VersionTrust trust = null;
       if (prefix == TRUST_PREFIX) {
         trust = new VersionTrust(VersionTrust.Source.valueOf(Texts.read(body)), Texts.read(body));
@@ -250,8 +267,11 @@ public final class VersionRecordCodec {
       int kind = author == null ? first : body.u8();
       CatalogChange change =
           switch (kind) {
-            case ADDED -> readAdded(body, false);
-            case ADDED_WITH_ACCESS -> readAdded(body, true);
+            case ADDED, ADDED_WITH_ACCESS -> {
+              CatalogChange.VersionAdded added = readAdded(body, kind == ADDED_WITH_ACCESS);
+              yield hasStatus ? added.withStatus(StatusChangeCodec.readStatus(body)) : added;
+            }
+            case ATTEMPT_RECORDED -> StatusChangeCodec.readAttempt(body);
             case REPLACED ->
                 new CatalogChange.VersionReplaced(
                     readId(body),

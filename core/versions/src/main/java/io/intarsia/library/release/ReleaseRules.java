@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * crash may keep only the first records of a commit.
  */
 public final class ReleaseRules {
+  /** Keeps a check-in cheap far behind a pin. */
+  private static final int MAX_PASSED_OVER = 100;
+
   private final Catalog catalog;
   private final ReleaseStates states;
   private final RecordAuthor author;
@@ -66,17 +69,46 @@ public final class ReleaseRules {
   public List<VersionRecord> complete(List<VersionRecord> drafts) throws IOException {
     List<VersionRecord> records = new ArrayList<>();
     for (VersionRecord draft : drafts) {
-      for (CatalogChange change : complete(draft.change(), drafts)) {
-        records.add(change.equals(draft.change()) ? draft : VersionRecord.of(change).by(author));
+      List<CatalogChange> changes = complete(draft.change(), drafts);
+      for (CatalogChange change : migration(draft.change())) {
+        records.add(VersionRecord.of(change).by(author));
+      }
+      for (CatalogChange change : changes) {
+        boolean isDraft = change instanceof VersionAdded || change.equals(draft.change());
+        records.add(isDraft ? draft.with(change) : VersionRecord.of(change).by(author));
       }
     }
     return records;
   }
 
+  /** Precedes the changes whose effects depend on the states of an image's other versions. */
+  private List<CatalogChange> migration(CatalogChange change) throws IOException {
+    Image image = null;
+    if (change instanceof DefaultSet set) {
+      image = image(set.imageId());
+    } else if (change instanceof CatalogChange.VersionRemoved removed) {
+      image = image(removed.id().imageId());
+      if (image != null
+          && (image.versionCount() == 1
+              || !Objects.equals(image.defaultVersion(), removed.id().number()))) {
+        return List.of();
+      }
+    }
+    return image == null ? List.of() : states.migration.changes(image.id());
+  }
+
   private List<CatalogChange> complete(CatalogChange change, List<VersionRecord> commit)
       throws IOException {
     return switch (change) {
-      case VersionAdded added -> add(added, stateIn(commit, added.id()));
+      case VersionAdded added when Image.isService(added.imageName()) -> List.of(added);
+      case VersionAdded added ->
+          Stream.concat(
+                  rollbacksByRemoval(added.id()), add(added, stateIn(commit, added.id())).stream())
+              .toList();
+      case CatalogChange.AttemptRecorded recorded ->
+          List.of(
+              new CatalogChange.AttemptRecorded(
+                  recorded.imageId(), recorded.attempt().signed(author)));
       case CatalogChange.VersionRemoved removed -> after(fallback(removed.id()), change);
       case CatalogChange.VersionUndeleted(VersionId id) -> undelete(id, change);
       case DefaultSet set -> List.of(withStates(set));
@@ -101,7 +133,8 @@ public final class ReleaseRules {
         .orElse(ReleaseState.RELEASED);
   }
 
-  private List<CatalogChange> add(VersionAdded added, ReleaseState state) throws IOException {
+  private List<CatalogChange> add(VersionAdded draft, ReleaseState state) throws IOException {
+    VersionAdded added = withState(draft, state);
     if (state != ReleaseState.RELEASED) {
       return after(guard(added.id()), added);
     }
@@ -119,10 +152,40 @@ public final class ReleaseRules {
     }
     if (states.isPinnedByUser(image)) {
       return List.of(
-          added, new StatusChanged(List.of(decision(added.id(), ReleaseState.CANDIDATE))));
+          withState(draft, ReleaseState.CANDIDATE),
+          new StatusChanged(List.of(decision(added.id(), ReleaseState.CANDIDATE))));
     }
     boolean isNewest = follows(added, Objects.requireNonNull(image.newestVersion()));
     return List.of(added, automatic(added.id(), isNewest, false));
+  }
+
+  /**
+   * A removed default counts as withdrawn only until it has a successor, so that it can be
+   * undeleted. For a release of {@code patch}, the rollback must last.
+   */
+  private Stream<CatalogChange> rollbacksByRemoval(VersionId next) throws IOException {
+    Image image = image(next.imageId());
+    if (image == null) {
+      return Stream.empty();
+    }
+    List<VersionStatus.Entry> withdrawn = new ArrayList<>();
+    long last =
+        Math.max(Objects.requireNonNull(image.defaultVersion()), next.number() - MAX_PASSED_OVER);
+    for (long number = next.number() - 1; number > last; number--) {
+      VersionId id = new VersionId(image.id(), number);
+      VersionStatus status = catalog.status(id);
+      if (status.patchStep() != null
+          && status.state() == ReleaseState.RELEASED
+          && !Objects.requireNonNull(catalog.version(id)).present()) {
+        withdrawn.add(decision(id, ReleaseState.WITHDRAWN));
+      }
+    }
+    return withdrawn.isEmpty() ? Stream.empty() : Stream.of(new StatusChanged(withdrawn));
+  }
+
+  /** The state is in the version's own record, because a crash may keep none of the later ones. */
+  private static VersionAdded withState(VersionAdded added, ReleaseState state) {
+    return added.withStatus(added.status().with(VersionStatus.of(state, "")));
   }
 
   /** A version from another store may be older than one with a lower number. */

@@ -1,32 +1,24 @@
 package io.intarsia.library.release;
 
 import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.record.VersionRecordCodec;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the states of versions, including those for which none is recorded. Serves one operation.
- */
+/** Finds the states of versions. Serves one operation. */
 public final class ReleaseStates {
   private final Catalog catalog;
-  private final Map<Long, Set<Long>> neverDefault = new HashMap<>();
+  final StateMigration migration;
 
   public ReleaseStates(Catalog catalog) {
     this.catalog = catalog;
+    this.migration = new StateMigration(catalog);
   }
 
   /** The status of a version, which always has a decision. */
@@ -34,8 +26,7 @@ public final class ReleaseStates {
     VersionStatus recorded = catalog.status(version.id());
     ReleaseState state = recorded.state();
     if (state == ReleaseState.RELEASED && isPassedOver(image, version)) {
-      boolean isCandidate =
-          recorded.decision() == null && version.present() && wasNeverDefault(version);
+      boolean isCandidate = version.present() && !wasReleased(version);
       return recorded.with(
           VersionStatus.of(isCandidate ? ReleaseState.CANDIDATE : ReleaseState.WITHDRAWN, ""));
     }
@@ -51,7 +42,7 @@ public final class ReleaseStates {
     }
     Long current = image.defaultVersion();
     Version version = current == null || number <= current ? null : catalog.version(id);
-    return version != null && isPassedOver(image, version) && wasNeverDefault(version);
+    return version != null && isPassedOver(image, version) && !wasReleased(version);
   }
 
   /** Whether a version is newer than the default. After a merge, its number alone does not tell. */
@@ -82,54 +73,15 @@ public final class ReleaseStates {
     return null;
   }
 
-  /** Whether a version was released, and no rollback has been recorded. May read the whole log. */
+  /** Whether a version was released, and no rollback has been recorded. */
   boolean wasReleased(Version version) throws IOException {
     VersionStatus.Decision decision = catalog.status(version.id()).decision();
-    return decision == null ? !wasNeverDefault(version) : decision.state() == ReleaseState.RELEASED;
+    return (decision == null ? migration.state(version.id()) : decision.state())
+        == ReleaseState.RELEASED;
   }
 
   /** Whether a user has pinned the default version, so that no new version replaces it. */
   public boolean isPinnedByUser(Image image) throws IOException {
     return image.chosenDefault() != null && !catalog.isPinAutomatic(image.id());
-  }
-
-  private boolean wasNeverDefault(Version version) throws IOException {
-    long image = version.id().imageId();
-    if (!neverDefault.containsKey(image)) {
-      neverDefault.put(image, readLog(image));
-    }
-    return neverDefault.get(image).contains(version.id().number());
-  }
-
-  /** Older releases recorded no states, but their log shows what a pin has held back. */
-  private Set<Long> readLog(long image) throws IOException {
-    Set<Long> held = new HashSet<>();
-    TreeSet<Long> present = new TreeSet<>(Set.of(0L));
-    long pinned = Long.MAX_VALUE;
-    long first =
-        catalog.versions(image, true).stream().mapToLong(Version::recordNumber).min().orElse(1);
-    for (long number = first, last = catalog.lastRecord(); number <= last; number++) {
-      byte[] payload = catalog.record(number);
-      switch (payload == null ? null : VersionRecordCodec.decode(payload).change()) {
-        case CatalogChange.VersionAdded added when added.id().imageId() == image -> {
-          present.add(added.id().number());
-          if (added.id().number() > pinned) {
-            held.add(added.id().number());
-          }
-        }
-        case CatalogChange.VersionUndeleted(VersionId id) when id.imageId() == image ->
-            present.add(id.number());
-        case CatalogChange.VersionRemoved(VersionId id, _) when id.imageId() == image -> {
-          present.remove(id.number());
-          pinned = pinned == id.number() ? Long.MAX_VALUE : pinned;
-        }
-        case CatalogChange.DefaultSet set when set.imageId() == image -> {
-          pinned = Objects.requireNonNullElse(set.number(), Long.MAX_VALUE);
-          held.remove(Math.min(pinned, present.last()));
-        }
-        case null, default -> {}
-      }
-    }
-    return held;
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * The present versions of each image that were never released. The catalog cannot select them,
- * because states may be encrypted or implied by the log. This reads an image's history once, and
+ * because states may be encrypted, or not yet migrated. This reads an image's history once, and
  * then follows the records, so that a list does not visit every version. Thread-safe.
  */
 public final class UnreleasedIndex {

@@ -40,7 +40,7 @@ public record ImagePermissions(Principal principal) {
   }
 
   /** Whether the user's account may write to an image, whatever their token allows. */
-  boolean isWriter(Image image) {
+  public boolean isWriter(Image image) {
     return isGranted(AccessRight.WRITE, image.owner(), image.details());
   }
 

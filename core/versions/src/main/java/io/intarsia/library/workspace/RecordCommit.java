@@ -6,7 +6,10 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.cloud.CloudCatalog;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.record.StatusChangeCodec;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.release.ReleaseRules;
@@ -49,7 +52,7 @@ record RecordCommit(
     if (drafts.isEmpty()) {
       return drafts;
     }
-    List<VersionRecord> entries = new ReleaseRules(current, author).complete(readableByAll(drafts));
+    List<VersionRecord> entries = readableByAll(new ReleaseRules(current, author).complete(drafts));
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());
@@ -90,12 +93,32 @@ record RecordCommit(
   }
 
   /** A node that cannot read a record would stop serving its VMs. */
-  private List<VersionRecord> readableByAll(List<VersionRecord> drafts) throws IOException {
-    return host != null
-            && drafts.stream().anyMatch(draft -> draft.trust() != null)
-            && !host.olderNodes(RecordLog.TRUST_VERSION).isEmpty()
-        ? drafts.stream().map(VersionRecord::withoutTrust).toList()
-        : drafts;
+  private List<VersionRecord> readableByAll(List<VersionRecord> entries) throws IOException {
+    if (host == null
+        || entries.stream()
+            .noneMatch(each ->
+                each.trust() != null || StatusChangeCodec.needsAttemptFormat(each.change()))) {
+      return entries;
+    }
+    List<String> older = host.olderNodes(RecordLog.ATTEMPT_VERSION);
+    if (older.isEmpty()) {
+      return entries;
+    }
+    // A cluster's commits are atomic, and a version that is held back is followed by its state.
+    List<VersionRecord> readable = new ArrayList<>();
+    for (VersionRecord entry : entries) {
+      if (entry.change() instanceof CatalogChange.VersionAdded added
+          && added.status().patchStep() == null) {
+        readable.add(entry.withoutTrust().with(added.withStatus(VersionStatus.NONE)));
+      } else if (StatusChangeCodec.needsAttemptFormat(entry.change())) {
+        throw new LibraryException(
+            "patch cannot record its work while an older release is listed for %s; upgrade it, or remove it with 'intarsia nodes --forget'"
+                .formatted(String.join(", ", older)));
+      } else {
+        readable.add(entry.withoutTrust());
+      }
+    }
+    return readable;
   }
 
   private static boolean prepare(CloudCatalog cloud, CatalogChange change) throws IOException {

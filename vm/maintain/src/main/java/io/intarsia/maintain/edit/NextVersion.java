@@ -35,7 +35,8 @@ public record NextVersion(
             request.message(),
             request.derivedFrom(),
             request.keepDefault(),
-            concurrent.newestSeen());
+            concurrent.newestSeen(),
+            request.patchStep());
     return new UnsentChanges(library, images).commit(live, checked, progress);
   }
 }

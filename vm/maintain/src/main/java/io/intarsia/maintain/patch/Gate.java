@@ -47,16 +47,19 @@ record Gate(
     return result;
   }
 
-  /** Returns why the version must be rejected, or null if it may replace the current one. */
+  /**
+   * Returns why the version must be rejected, or null if it may replace the current one. Throws if
+   * the host or a feed keeps it from deciding; the version then stays a candidate for the next run.
+   */
   @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
     VersionStatus.Conflicts conflicts = version.status().conflicts();
     if (conflicts != null) {
       return "its packages have undone the changes to "
           + ShortList.of(conflicts.paths(), conflicts.count());
     }
-    String objection = scanAndRecord(version.reference());
+    String objection = scanAndRecord(version.reference(), current.reference());
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
-    String tests = Attempts.digest(Objects.requireNonNullElse(options.test(), ""));
+    String tests = Attempt.digest(Objects.requireNonNullElse(options.test(), ""));
     Boot boot = version.status().boot();
     boolean hasPassed =
         step.passed().equals(tests) && boot != null && boot.result() == Boot.Result.PASSED;
@@ -65,16 +68,13 @@ record Gate(
     }
     objection = boot(version, current);
     if (objection == null) {
-      library
-          .releases()
-          .record(
-              version.reference(),
-              VersionStatus.of(new PatchStep(step.kind(), step.from(), step.packages(), tests)));
+      library.releases().record(version.reference(), VersionStatus.of(step.withPassed(tests)));
     }
     return objection;
   }
 
-  private @Nullable String scanAndRecord(ImageReference version) throws IOException {
+  private @Nullable String scanAndRecord(ImageReference version, ImageReference current)
+      throws IOException {
     VersionScan result = scan(version);
     ScanSummary summary = new ScanSummary(List.of());
     summary.add(result);
@@ -93,16 +93,38 @@ record Gate(
       return "it has fixable findings: " + ShortList.of(found.subList(0, 1), found.size());
     }
     if (!result.feedProblems().isEmpty()) {
-      // The version is not at fault, so it stays a candidate for the next run.
       throw new LibraryException(
           "%s was not released, because %s (%s)"
               .formatted(version, result.feedProblems().getFirst(), ScanFindings.FEED_REMEDY));
     }
-    return result.passesGates() ? null : "its scan is incomplete: " + result.gaps().getFirst();
+    if (result.gaps().isEmpty()) {
+      return null;
+    }
+    // Rejecting it for a gap that the release has too would keep that release forever.
+    List<String> known =
+        scan(current).gaps().stream()
+            .map(gap -> gap.replace(current.toString(), version.toString()))
+            .toList();
+    return result.gaps().stream()
+        .filter(gap -> !known.contains(gap))
+        .findFirst()
+        .map(gap -> "its scan is incomplete: " + gap)
+        .orElse(null);
   }
 
   private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {
-    Boot boot = bootAndRecord(version, options.test());
+    PatchOperations.Booted booted =
+        operations.boot(current.reference(), version.reference(), options.test());
+    String objection = judge(booted.boot(), version, current);
+    if (objection != null) {
+      requireSoundHost(booted, version);
+    }
+    library.releases().record(version.reference(), VersionStatus.of(booted.boot()));
+    return objection;
+  }
+
+  private @Nullable String judge(Boot boot, VersionSummary version, VersionSummary current)
+      throws IOException {
     if (boot.result() != Boot.Result.PASSED) {
       return "its boot test "
           + (boot.result() == Boot.Result.FAILED ? "failed: " : "was inconclusive: ")
@@ -122,7 +144,10 @@ record Gate(
       return null;
     }
     if (before == null || !before.knowsServices()) {
-      before = bootAndRecord(current, null);
+      PatchOperations.Booted release = operations.boot(null, current.reference(), null);
+      requireSoundHost(release, version);
+      before = release.boot();
+      library.releases().record(current.reference(), VersionStatus.of(before));
     }
     List<String> failed = newFailures(boot, before);
     return failed.isEmpty()
@@ -135,9 +160,11 @@ record Gate(
         .newSince(before == null ? List.of() : before.failedServices());
   }
 
-  private Boot bootAndRecord(VersionSummary version, @Nullable String test) throws IOException {
-    Boot boot = operations.boot(version.reference(), test);
-    library.releases().record(version.reference(), VersionStatus.of(boot));
-    return boot;
+  private static void requireSoundHost(PatchOperations.Booted booted, VersionSummary version)
+      throws LibraryException {
+    if (booted.hostFault() != null) {
+      throw new LibraryException(
+          version.reference() + " could not be tested: " + booted.hostFault());
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.VersionStatus.PatchStep;
@@ -9,63 +11,94 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.status.ShortList;
-import io.intarsia.maintain.patch.PatchOutcome.Result;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates, tests and releases one image. Each step stores its inputs with its version, so a later
- * run takes up the work where this one has stopped.
+ * Updates, tests and releases one image. Each version is stored with the inputs that it was made
+ * from, so a later run takes up the work where this one has stopped.
  */
 final class ImageUpdate {
   private final Gate gate;
   private final LibraryServices library;
   private final PatchOperations operations;
   private final PatchOptions options;
+  private final Attempt attempt;
+  private final Rollbacks rollbacks;
   private final VersionSummary current;
   private final @Nullable ImageReference newBase;
-  private Attempts attempts;
+  private ImageHistory history;
 
   /**
+   * @param rollbacks those of the image's ancestors
    * @param newBase the version to rebase onto, or null
    */
-  ImageUpdate(Gate gate, VersionSummary current, @Nullable ImageReference newBase)
+  ImageUpdate(
+      Gate gate,
+      Attempt attempt,
+      Rollbacks rollbacks,
+      VersionSummary current,
+      @Nullable ImageReference newBase)
       throws IOException {
     this.gate = gate;
     this.library = gate.library();
     this.operations = gate.operations();
     this.options = gate.options();
+    this.attempt = attempt;
+    this.rollbacks = rollbacks;
     this.current = current;
     this.newBase = newBase;
-    this.attempts = new Attempts(gate, current);
+    this.history = new ImageHistory(library, current);
   }
 
   Verdict run() throws IOException {
+    if (!options.retries()) {
+      rollbacks.add(history);
+    }
     ImageReference source = newBase != null || !options.refreshes() ? newBase : newDownload();
-    attempts
+    history
         .usersCandidate()
         .ifPresent(candidate ->
             gate.notes()
                 .accept(
                     "updates start from %s, and will lack the changes in the candidate %s; release that with 'intarsia default', or remove it"
                         .formatted(current.reference(), candidate.reference())));
-    if (source == null) {
-      return upgrade(current, null);
+    Verdict verdict = source == null ? null : follow(source);
+    if (verdict == null) {
+      attempt.follow(null);
+      verdict = Objects.requireNonNull(upgrade(current));
     }
-    Optional<VersionSummary> earlier = attempts.rebase(source).filter(_ -> !options.retries());
+    return verdict.omitting(attempt.omissions());
+  }
+
+  /** Moves to a new base or download. Returns null if that would undo a rollback. */
+  private @Nullable Verdict follow(ImageReference source) throws IOException {
+    if (!options.retries() && rollbacks.excludes(history, source)) {
+      attempt.omit(withdrawn(List.of(source.toString())));
+      return null;
+    }
+    VersionSummary target = summary(source);
+    attempt.follow(target);
     ImageReference oldDownload = newBase == null ? downloadBelowOwnChanges() : null;
     if (newBase == null && oldDownload == null) {
-      return upgrade(summary(source), source);
+      return upgrade(target);
     }
+    Optional<VersionSummary> earlier =
+        history
+            .made(attempt.inputs())
+            .filter(each -> each.removed() == null || each.status().conflicts() != null)
+            .findFirst()
+            .filter(_ -> !options.retries());
     if (earlier.isEmpty() && options.isDryRun()) {
       return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
     }
     VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
-    return rebased.status().conflicts() == null
-        ? upgrade(rebased, source)
-        : Verdict.refused(rebased);
+    return rebased.status().conflicts() == null ? upgrade(rebased) : Verdict.rejected(rebased);
   }
 
   /** The latest download, if the default version is not built on it yet. */
@@ -77,14 +110,14 @@ final class ImageUpdate {
       library.releases().holdDefault(current.image());
       operations.refresh(current.image());
       last = lastDownload();
-      attempts = new Attempts(gate, current);
+      history = new ImageHistory(library, current);
     }
     if (last == null
         || (last.version() <= current.version() && last.status().state() == ReleaseState.RELEASED)
-        || attempts.contains(current, last.reference())) {
+        || history.contains(current, last.reference())) {
       return null;
     }
-    if (attempts.wasWithdrawn(last.reference()) && !options.retries()) {
+    if (wasWithdrawn(last.reference()) && !options.retries()) {
       gate.notes()
           .accept(
               "the download "
@@ -95,26 +128,32 @@ final class ImageUpdate {
     return last.reference();
   }
 
+  private boolean wasWithdrawn(ImageReference download) {
+    return history.withdrawn().stream().anyMatch(each -> history.contains(each, download));
+  }
+
   /** Also marks it, so that retention spares it. */
   private @Nullable VersionSummary lastDownload() throws IOException {
     ImageReference reference = operations.lastDownload(current.image());
     VersionSummary last = reference == null ? null : summary(reference);
-    return last == null || options.isDryRun() || Attempts.isStep(last, PatchStep.Kind.DOWNLOAD)
+    return last == null || options.isDryRun() || ImageHistory.isStep(last, PatchStep.Kind.DOWNLOAD)
         ? last
-        : record(last.reference(), step(PatchStep.Kind.DOWNLOAD, List.of()));
+        : record(
+            last.reference(),
+            VersionStatus.of(PatchStep.of(PatchStep.Kind.DOWNLOAD, current.version(), null)));
   }
 
   /** The download that the user has changed; null if a new one can simply replace the default. */
   private @Nullable ImageReference downloadBelowOwnChanges() throws IOException {
     boolean hasOwnChanges = false;
-    for (VersionSummary each : attempts.lineage(current)) {
+    for (VersionSummary each : history.lineage(current)) {
       if (each.removed() == null && operations.isDownload(each.reference())) {
         return hasOwnChanges ? each.reference() : null;
       }
-      if (Attempts.isStep(each, PatchStep.Kind.DOWNLOAD) && !hasOwnChanges) {
+      if (ImageHistory.isStep(each, PatchStep.Kind.DOWNLOAD) && !hasOwnChanges) {
         return null;
       }
-      hasOwnChanges |= !Attempts.isStep(each, PatchStep.Kind.UPGRADE);
+      hasOwnChanges |= !ImageHistory.isStep(each, PatchStep.Kind.UPGRADE);
     }
     throw new LibraryException(
         "the changes in %s cannot be carried over to the new download, because it is not derived from a download that still exists; repeat them there with 'intarsia edit'"
@@ -123,98 +162,149 @@ final class ImageUpdate {
 
   private VersionSummary rebase(@Nullable ImageReference oldBase, ImageReference source)
       throws IOException {
-    library.releases().holdDefault(current.image());
-    PatchOperations.Rebased rebased = operations.rebase(current.reference(), oldBase, source);
-    VersionStatus status = step(PatchStep.Kind.REBASE, List.of());
+    PatchStep step = attempt.begin(PatchStep.Kind.REBASE);
+    PatchOperations.Rebased rebased = operations.rebase(current.reference(), oldBase, source, step);
     List<String> conflicts = rebased.conflicts();
+    VersionStatus status = VersionStatus.NONE;
     if (!conflicts.isEmpty()) {
       String reason = "it conflicts with its new base in " + ShortList.of(conflicts);
       status =
-          status
-              .with(
-                  VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null)))
+          VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null))
               .with(VersionStatus.of(ReleaseState.REJECTED, reason));
     }
-    return record(rebased.version(), status);
+    return accounted(rebased.version(), status);
   }
 
-  private Verdict upgrade(VersionSummary version, @Nullable ImageReference source)
-      throws IOException {
+  /** Notes that the operation which made a version has ended, so that a later run may resume it. */
+  private VersionSummary accounted(ImageReference version, VersionStatus more) throws IOException {
+    VersionSummary made = summary(version);
+    PatchStep step = Objects.requireNonNull(made.status().patchStep());
+    return record(
+        version, more.with(VersionStatus.of(step.accounted(rollbacks.changes(current, made)))));
+  }
+
+  /**
+   * Updates the default version, or what was made of a source. Returns null if withdrawn packages
+   * have come with that source, and no update replaces them.
+   */
+  private @Nullable Verdict upgrade(VersionSummary version) throws IOException {
+    List<String> carried = rollbacks.in(version.reference());
     Optional<String> unsupported = operations.unsupported(version.reference());
-    if (unsupported.isPresent()) {
-      Verdict verdict = withoutUpgrade(version, source);
-      return verdict.result().isCurrent()
-          ? new Verdict(
-              Result.UNSUPPORTED,
-              verdict.version(),
-              "its packages cannot be updated: " + unsupported.get())
-          : verdict;
-    }
     PatchOperations.Upgraded upgraded =
-        operations.upgrade(version.reference(), changes -> proceeds(version, source, changes));
+        unsupported.isPresent()
+            ? new PatchOperations.Upgraded(List.of(), List.of(), null)
+            : operations.upgrade(
+                version.reference(),
+                rollbacks::covers,
+                changes -> begin(version, carried, changes));
     List<String> changes = upgraded.changes();
+    attempt.plan(changes);
+    List<String> remaining = notReplaced(carried, changes);
+    if (!remaining.isEmpty()) {
+      attempt.omit(withdrawn(remaining));
+      return null;
+    }
+    attempt.omit(upgraded.omissions());
     if (upgraded.version() != null) {
-      return testAndRelease(record(upgraded.version(), step(PatchStep.Kind.UPGRADE, changes)));
+      return testAndRelease(accounted(upgraded.version(), VersionStatus.NONE));
     }
-    if (changes.isEmpty()) {
-      return withoutUpgrade(version, source);
+    if (!changes.stream().allMatch(rollbacks::covers)) {
+      return resume(version, changes);
     }
-    Optional<VersionSummary> refused = refused(version, source, changes);
-    if (refused.isPresent()) {
-      return Verdict.refused(refused.get());
-    }
+    attempt.omit(withdrawn(changes));
+    attempt.plan(List.of());
+    Verdict verdict = withoutUpgrade(version);
+    return unsupported.isPresent() && verdict.result().isUpdated()
+        ? new Verdict(
+            Result.UNSUPPORTED,
+            verdict.version(),
+            "its packages cannot be updated: " + unsupported.get())
+        : verdict;
+  }
+
+  /** The step of the version that will have these changes; empty if none is to be made. */
+  private Optional<PatchStep> begin(
+      VersionSummary version, List<String> carried, List<String> changes) throws IOException {
+    attempt.plan(changes);
     return options.isDryRun()
-        ? Verdict.without(
-            Result.PENDING,
-            changes.size()
-                + (changes.size() == 1 ? " package" : " packages")
-                + " would change: "
-                + ShortList.of(changes))
-        : testAndRelease(
-            attempts
-                .upgrade(version, changes)
-                .orElseThrow(
-                    () -> new LibraryException("the package manager did not install the updates")));
+            || !notReplaced(carried, changes).isEmpty()
+            || changes.stream().allMatch(rollbacks::covers)
+            || rejection().isPresent()
+            || candidate(version).isPresent()
+        ? Optional.empty()
+        : Optional.of(attempt.begin(PatchStep.Kind.UPGRADE));
   }
 
-  private boolean proceeds(
-      VersionSummary version, @Nullable ImageReference source, List<String> changes)
-      throws IOException {
-    if (options.isDryRun()
-        || refused(version, source, changes).isPresent()
-        || attempts.upgrade(version, changes).isPresent()) {
-      return false;
+  private static List<String> notReplaced(List<String> packages, List<String> changes) {
+    Set<String> replaced = changes.stream().map(Rollbacks::name).collect(Collectors.toSet());
+    return packages.stream().filter(each -> !replaced.contains(Rollbacks.name(each))).toList();
+  }
+
+  private static List<Omission> withdrawn(List<String> names) {
+    return names.stream().map(name -> new Omission(Omission.Cause.WITHDRAWN, name)).toList();
+  }
+
+  /** For changes that this run has not made. */
+  private Verdict resume(VersionSummary version, List<String> changes) throws IOException {
+    Optional<Verdict> rejection = rejection();
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
-    library.releases().holdDefault(current.image());
-    return true;
+    if (options.isDryRun()) {
+      String count = changes.size() + (changes.size() == 1 ? " package" : " packages");
+      return Verdict.without(Result.PENDING, count + " would change: " + ShortList.of(changes));
+    }
+    return testAndRelease(
+        candidate(version)
+            .orElseThrow(
+                () -> new LibraryException("the package manager did not install the updates")));
   }
 
-  private Verdict withoutUpgrade(VersionSummary version, @Nullable ImageReference source)
-      throws IOException {
-    if (source == null) {
+  /** What an earlier run has made of a version, with the same inputs. */
+  private Optional<VersionSummary> candidate(VersionSummary version) {
+    return history
+        .made(attempt.inputs())
+        .filter(each -> each.removed() == null && each.status().state() == ReleaseState.CANDIDATE)
+        .filter(each -> version.reference().toString().equals(each.derivedFrom()))
+        .findFirst();
+  }
+
+  /** The verdict of an earlier run that has rejected the same inputs. */
+  private Optional<Verdict> rejection() throws IOException {
+    if (options.retries()) {
+      return Optional.empty();
+    }
+    Optional<Verdict> ofVersion =
+        history
+            .made(attempt.inputs())
+            .filter(each -> each.status().state() == ReleaseState.REJECTED)
+            .findFirst()
+            .map(Verdict::rejected);
+    // A rebase also depends on the image's repositories, so one that left no version is repeated.
+    return ofVersion.isPresent() || attempt.inputs().changes().isEmpty()
+        ? ofVersion
+        : attempt.rejection();
+  }
+
+  private Verdict withoutUpgrade(VersionSummary version) throws IOException {
+    if (version.version() == current.version()) {
       return Verdict.without(Result.CURRENT, null);
     }
-    ReleaseState state = version.status().state();
-    boolean isRefused =
-        (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
-    Optional<VersionSummary> refused =
-        isRefused ? Optional.of(version) : refused(version, source, List.of());
-    if (refused.isPresent()) {
-      return Verdict.refused(refused.get());
+    if (version.status().state() == ReleaseState.REJECTED && !options.retries()) {
+      return Verdict.rejected(version);
+    }
+    Optional<Verdict> rejection = rejection();
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     return options.isDryRun()
         ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released")
         : testAndRelease(version);
   }
 
-  private Optional<VersionSummary> refused(
-      VersionSummary version, @Nullable ImageReference source, List<String> changes)
-      throws IOException {
-    return options.retries() ? Optional.empty() : attempts.refused(version, source, changes);
-  }
-
   private Verdict testAndRelease(VersionSummary version) throws IOException {
     ImageReference reference = version.reference();
+    attempt.test(version);
     String objection = gate.objection(version, current);
     if (objection != null) {
       return new Verdict(
@@ -233,17 +323,18 @@ final class ImageUpdate {
         library
             .releases()
             .release(
-                new ReleaseService.Release(reference, expected, current.version(), newBase, false));
+                new ReleaseService.Release(
+                    reference,
+                    expected,
+                    current.version(),
+                    attempt.inputs().source().isEmpty() ? null : newBase,
+                    false));
     return obstacle == null
         ? new Verdict(Result.RELEASED, summary(reference), null)
         : new Verdict(
             Result.FAILED,
             summary(reference),
             reference + " was not released, because " + obstacle);
-  }
-
-  private VersionStatus step(PatchStep.Kind kind, List<String> changes) {
-    return VersionStatus.of(new PatchStep(kind, current.version(), Attempts.hashes(changes), ""));
   }
 
   private VersionSummary record(ImageReference version, VersionStatus change) throws IOException {

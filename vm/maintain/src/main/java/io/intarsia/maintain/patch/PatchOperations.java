@@ -1,18 +1,21 @@
 package io.intarsia.maintain.patch;
 
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The existing operations that {@code patch} connects. Each new version is a candidate. An
- * exception means that the operation could not be done, and says nothing against the version.
+ * The existing operations that {@code patch} connects. Each new version is a candidate, and is
+ * stored together with its step. Only a {@link BadChangeException} says anything against an update.
  */
 public interface PatchOperations {
   /** The image's latest download, or null if it has none from a source that the user trusts. */
@@ -29,9 +32,15 @@ public interface PatchOperations {
   record Rebased(ImageReference version, List<String> conflicts) {}
 
   /**
+   * Falls back to the base's packages alone if the image's repositories fail.
+   *
    * @param oldBase null for the version of the base from which the image is derived
    */
-  Rebased rebase(ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+  Rebased rebase(
+      ImageReference version,
+      @Nullable ImageReference oldBase,
+      ImageReference newBase,
+      VersionStatus.PatchStep step)
       throws IOException;
 
   /** {@code NAME VERSION} for each installed package. */
@@ -44,20 +53,33 @@ public interface PatchOperations {
    * @param changes {@code NAME VERSION} or {@code NAME removed} for each package
    * @param version null if there were no changes, or if they were declined
    */
-  record Upgraded(List<String> changes, @Nullable ImageReference version) {}
+  record Upgraded(
+      List<String> changes, List<Omission> omissions, @Nullable ImageReference version) {}
 
   /**
-   * @param proceeds decides whether to make the changes, if there are any
+   * @param isWithdrawn whether a {@code NAME VERSION} must not be installed
+   * @param begin gets the changes, if there are any, and returns the step, or nothing to decline
    */
-  Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+  Upgraded upgrade(
+      ImageReference version,
+      Predicate<String> isWithdrawn,
+      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
       throws IOException;
 
+  /** If a feed is unavailable, the scan is incomplete, and has that among its feed problems. */
   VersionScan scan(ImageReference version) throws IOException;
 
   /**
+   * @param hostFault why the host may have caused what is wrong with the result; or null
+   */
+  record Booted(VersionStatus.Boot boot, @Nullable String hostFault) {}
+
+  /**
+   * @param previous the release that the version is to replace; null if it is that release
    * @param test a shell command to run in the guest, or null
    */
-  VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException;
+  Booted boot(@Nullable ImageReference previous, ImageReference version, @Nullable String test)
+      throws IOException;
 
   /** The text of an error for the user, without passwords. */
   String message(IOException error);

@@ -1,9 +1,11 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import java.util.Locale;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the default version when the run began
  * @param to the new version, or the one of an earlier run that stands in the way; or null
  * @param reason what keeps the image from being current; null if it is
+ * @param omissions what was not updated
  * @param packages the number of changed packages; null if unknown
  * @param before the scan of {@code from}; null if it failed
  */
@@ -20,43 +23,13 @@ public record PatchOutcome(
     @Nullable VersionSummary to,
     Result result,
     @Nullable String reason,
+    List<Omission> omissions,
     @Nullable Integer packages,
     VersionStatus.@Nullable Scan before) {
 
-  public enum Result {
-    CURRENT,
-    RELEASED,
-    /** A dry run found updates. */
-    PENDING,
-    /** The new version passed, and the user will release it. */
-    CANDIDATE,
-    REJECTED,
-    /** The same update was rolled back. */
-    WITHDRAWN,
-    FAILED,
-    /** It waits for an ancestor. */
-    BLOCKED,
-    /** It is locked or preserved, or has no release. */
-    SKIPPED,
-    UNSUPPORTED;
-
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Whether its owner must act, and its descendants must wait. */
-    boolean isFailure() {
-      return this == REJECTED || this == WITHDRAWN || this == FAILED;
-    }
-
-    public boolean isCurrent() {
-      return this == CURRENT || this == RELEASED;
-    }
-
-    /** Whether only the user's options kept it from becoming current. */
-    public boolean isDeferred() {
-      return this == PENDING || this == CANDIDATE;
-    }
+  /** Whether no update is left that the user would have to see to. */
+  public boolean isComplete() {
+    return omissions.stream().noneMatch(Omission::needsAction);
   }
 
   public VersionStatus after() {

@@ -1,6 +1,8 @@
 package io.intarsia.maintain.patch;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
@@ -13,7 +15,6 @@ import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
-import io.intarsia.maintain.patch.PatchOutcome.Result;
 import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
@@ -111,36 +112,48 @@ public final class PatchRun {
   private PatchOutcome patch(String image) throws IOException {
     ImageReference from = family.start(image);
     VersionStatus.Scan before = null;
+    Attempt attempt = null;
     Verdict verdict;
     try {
       VersionSummary current = defaultOf(image);
       from = current.reference();
       if (BackupDescription.isBackup(current.message())) {
-        return new PatchOutcome(from, null, Result.UNSUPPORTED, "it is a VM backup", null, null);
+        return new PatchOutcome(
+            from, null, Result.UNSUPPORTED, "it is a VM backup", List.of(), null, null);
       }
       if (preserved.containsKey(image)) {
-        return new PatchOutcome(from, null, Result.SKIPPED, preserved.get(image), null, null);
+        return new PatchOutcome(
+            from, null, Result.SKIPPED, preserved.get(image), List.of(), null, null);
       }
+      attempt = new Attempt(library.releases(), from);
       VersionScan scan = gate.scan(from);
       scans.add(scan);
       before = scan.counts();
-      verdict = decide(current);
+      verdict = decide(current, attempt);
     } catch (IOException | RuntimeException e) {
-      verdict = Verdict.without(Result.FAILED, reason(image, e));
+      Result result = e instanceof BadChangeException ? Result.REJECTED : Result.FAILED;
+      verdict = new Verdict(result, attempt == null ? null : attempt.tested(), reason(image, e));
     }
     Integer packages = null;
     try {
-      if (!options.isDryRun()) {
-        finish(from, verdict);
-      }
       packages = changedPackages(from, verdict.version());
+      if (!options.isDryRun() && attempt != null) {
+        finish(from, verdict);
+        attempt.finish(verdict);
+      }
     } catch (NotAllowedException e) {
       DebugLog.ignored("the user may not record the outcome", e);
     } catch (IOException e) {
       notes.accept(image + ": " + reason(image, e));
     }
     return new PatchOutcome(
-        from, verdict.version(), verdict.result(), verdict.reason(), packages, before);
+        from,
+        verdict.version(),
+        verdict.result(),
+        verdict.reason(),
+        verdict.omissions(),
+        packages,
+        before);
   }
 
   /** An error in one line. Its other lines are a program's output, and are shown at once. */
@@ -166,7 +179,7 @@ public final class PatchRun {
         + (FILTERED_ADDRESS.matcher(message).find() ? FILTER_ADVICE : "");
   }
 
-  private Verdict decide(VersionSummary current) throws IOException {
+  private Verdict decide(VersionSummary current, Attempt attempt) throws IOException {
     String image = current.image();
     if (current.status().state() != ReleaseState.RELEASED) {
       return Verdict.without(
@@ -185,33 +198,47 @@ public final class PatchRun {
     }
     PatchOutcome parent = ancestors.isEmpty() ? null : outcomes.get(ancestors.getFirst());
     if (parent == null || !parent.result().isDeferred()) {
-      return followParent(current, ancestors);
+      return followParent(current, attempt, ancestors);
     }
     return parent.to() == null
         ? Verdict.without(
             Result.PENDING, "it would be rebased onto the update of '" + parent.from().name() + "'")
-        : new ImageUpdate(gate, current, parent.to().reference()).run();
+        : update(current, attempt, parent.to().reference());
+  }
+
+  private Verdict update(VersionSummary current, Attempt attempt, @Nullable ImageReference newBase)
+      throws IOException {
+    Rollbacks rollbacks = new Rollbacks(gate.operations());
+    if (!options.retries()) {
+      for (String ancestor : family.ancestors(current.image()).reversed()) {
+        rollbacks.add(new ImageHistory(library, defaultOf(ancestor)));
+      }
+    }
+    return new ImageUpdate(gate, attempt, rollbacks, current, newBase).run();
   }
 
   /** Whether an image failed in this run, or else in the latest run of another job. */
   private boolean hasFailed(String image) throws IOException {
     PatchOutcome outcome = outcomes.get(image);
-    return outcome != null
-        ? outcome.result().isFailure()
-        : !options.retries() && !defaultOf(image).status().problem().isEmpty();
+    if (outcome != null) {
+      return outcome.result().isFailure();
+    }
+    VersionStatus.PatchProblem problem = defaultOf(image).status().patchProblem();
+    return !options.retries() && problem != null && problem.isFailure();
   }
 
-  private Verdict followParent(VersionSummary current, List<String> ancestors) throws IOException {
+  private Verdict followParent(VersionSummary current, Attempt attempt, List<String> ancestors)
+      throws IOException {
     OutdatedImage entry = outdatedEntry(current, ancestors);
     if (entry == null) {
-      return new ImageUpdate(gate, current, null).run();
+      return update(current, attempt, null);
     }
     if (!entry.canRebase()) {
       return Verdict.without(Result.BLOCKED, obstacle(entry));
     }
     VersionSummary base = library.show(ImageReference.parse(entry.newest())).summary();
     return base.status().state() == ReleaseState.RELEASED
-        ? new ImageUpdate(gate, current, base.reference()).run()
+        ? update(current, attempt, base.reference())
         : Verdict.without(
             Result.BLOCKED, "its base " + base.reference() + " is not a released version");
   }
@@ -241,19 +268,35 @@ public final class PatchRun {
   /** Raises or ends the owner's alert, and removes the candidates that are no longer needed. */
   private void finish(ImageReference from, Verdict verdict) throws IOException {
     VersionSummary current = defaultOf(from.name());
-    boolean hasProblem = verdict.result().isFailure() && current.reference().equals(from);
-    String problem = hasProblem ? Objects.requireNonNull(verdict.reason()) : "";
-    VersionStatus change = VersionStatus.of(new VersionStatus.PatchProblem(problem, null));
-    if (!library.show(from).summary().status().problem().equals(change.problem())) {
-      library.releases().record(from, change);
+    Result result = verdict.result();
+    VersionSummary made = verdict.version();
+    boolean isReleased = made != null && made.version() == current.version() && !result.isFailure();
+    boolean isOpen =
+        result.isFailure()
+            || (!result.isDeferred()
+                && verdict.omissions().stream().anyMatch(Omission::needsAction));
+    if (!current.reference().equals(from)) {
+      report(library.show(from).summary(), "", List.of());
     }
-    if (verdict.result() == Result.CURRENT
-        || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
+    if (isReleased || current.reference().equals(from)) {
+      report(current, isOpen ? Objects.requireNonNull(verdict.reason()) : "", verdict.omissions());
+    }
+    if (result.isUpdated() || result == Result.WITHDRAWN || made != null) {
       for (ImageReference obsolete :
-          new Attempts(gate, current)
-              .obsolete(Objects.requireNonNullElse(verdict.version(), current))) {
+          new ImageHistory(library, current).obsolete(Objects.requireNonNullElse(made, current))) {
         library.releases().discard(obsolete);
       }
+    }
+  }
+
+  private void report(VersionSummary version, String problem, List<Omission> omissions)
+      throws IOException {
+    VersionStatus change =
+        VersionStatus.of(new VersionStatus.PatchProblem(problem, omissions, null));
+    VersionStatus known = version.status();
+    if (!known.problem().equals(change.problem())
+        || !known.omissions().equals(change.omissions())) {
+      library.releases().record(version.reference(), change);
     }
   }
 

@@ -1,29 +1,49 @@
 package io.intarsia.maintain.patch;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.status.OmissionText;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The result for an image, with the {@link PatchOutcome#to version} and reason that go with it. */
 record Verdict(
-    PatchOutcome.Result result, @Nullable VersionSummary version, @Nullable String reason) {
-  static Verdict without(PatchOutcome.Result result, @Nullable String reason) {
+    Result result,
+    @Nullable VersionSummary version,
+    @Nullable String reason,
+    List<Omission> omissions) {
+  Verdict(Result result, @Nullable VersionSummary version, @Nullable String reason) {
+    this(result, version, reason, List.of());
+  }
+
+  static Verdict without(Result result, @Nullable String reason) {
     return new Verdict(result, null, reason);
   }
 
-  /** For an update that was rejected or withdrawn, in this run or an earlier one. */
-  static Verdict refused(VersionSummary version) {
-    VersionStatus status = version.status();
-    return status.state() == ReleaseState.REJECTED
-        ? new Verdict(
-            PatchOutcome.Result.REJECTED,
-            version,
-            version.reference() + " was rejected, because " + status.reason())
-        : new Verdict(
-            PatchOutcome.Result.WITHDRAWN,
-            version,
-            version.reference()
-                + " was withdrawn, and there is no newer update; --retry installs it again");
+  /** For a version that was rejected, in this run or an earlier one. */
+  static Verdict rejected(VersionSummary version) {
+    return new Verdict(
+        Result.REJECTED,
+        version,
+        version.reference() + " was rejected, because " + version.status().reason());
+  }
+
+  /** Adds what was left out, unless the whole update was. */
+  Verdict omitting(List<Omission> left) {
+    if (result.isFailure()) {
+      return this;
+    }
+    List<Omission> open = left.stream().filter(Omission::needsAction).toList();
+    if (open.isEmpty()) {
+      return new Verdict(result, version, reason, left);
+    }
+    boolean isWithdrawn = open.stream().anyMatch(each -> each.cause() == Omission.Cause.WITHDRAWN);
+    Result idle = isWithdrawn ? Result.WITHDRAWN : Result.INCOMPLETE;
+    return new Verdict(
+        result == Result.CURRENT ? idle : result,
+        version,
+        (reason == null ? "" : reason + "; ") + OmissionText.of(open),
+        left);
   }
 }

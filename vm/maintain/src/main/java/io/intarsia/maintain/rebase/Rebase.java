@@ -222,10 +222,11 @@ public final class Rebase {
       String message = request.message();
       CommitRequest commit =
           new CommitRequest(
-              null,
-              message == null ? ours + " rebased onto " + trees.theirs() : message,
-              trees.theirs(),
-              /* keepDefault= */ true);
+                  null,
+                  message == null ? ours + " rebased onto " + trees.theirs() : message,
+                  trees.theirs(),
+                  /* keepDefault= */ true)
+              .withPatchStep(request.patchStep());
       return new Outcome(next.commit(live, commit, progress), packages, hold);
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepDefault whether to keep the current default version
  * @param online whether the package manager may also use the image's own sources
  * @param allowsRemovals whether manually installed packages may be removed
+ * @param patchStep is stored with the version; null unless {@code patch} asks for it
  */
 public record RebaseRequest(
     Conflict.@Nullable Resolution resolution,
@@ -20,7 +22,20 @@ public record RebaseRequest(
     boolean keepDefault,
     boolean dryRun,
     boolean online,
-    boolean allowsRemovals) {
+    boolean allowsRemovals,
+    VersionStatus.@Nullable PatchStep patchStep) {
+  /** Creates a user's request. */
+  public RebaseRequest(
+      Conflict.@Nullable Resolution resolution,
+      @Nullable String command,
+      @Nullable String message,
+      boolean keepDefault,
+      boolean dryRun,
+      boolean online,
+      boolean allowsRemovals) {
+    this(resolution, command, message, keepDefault, dryRun, online, allowsRemovals, null);
+  }
+
   UpgradeOptions upgradeOptions() {
     return new UpgradeOptions(dryRun, online, allowsRemovals, resolution != null);
   }

@@ -27,8 +27,4 @@ public record VersionScan(
    * @param description one line for people
    */
   public record Vulnerability(Severity severity, boolean isFixable, String description) {}
-
-  public boolean passesGates() {
-    return gaps.isEmpty();
-  }
 }

@@ -10,6 +10,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.VersionSystems;
+import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Installs all updates from an image's own repositories, and removes superseded kernels. */
 public final class PackageUpdate {
@@ -84,8 +86,8 @@ public final class PackageUpdate {
    * Adds the updated system as the next version of its image. The changes that it has lost are
    * recorded as its conflicts, so the caller should hold it back until it has looked at them.
    *
-   * @throws LibraryException if a repository or the package manager fails. The first line of the
-   *     message is the reason, and any others are from the package manager's output
+   * @throws LibraryException if the package manager fails. The first line of the message is the
+   *     reason, and any others are from the package manager's output
    */
   public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
       throws IOException {
@@ -98,6 +100,7 @@ public final class PackageUpdate {
       OpenSystem system = systems.open(live.name(), Systems.Scope.forPackages());
       UpdateScript script;
       ChangeAccount account;
+      CommitRequest commit;
       try (system;
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
         system.notes().forEach(warn);
@@ -107,13 +110,14 @@ public final class PackageUpdate {
         script =
             new UpdateScript(
                 directory, new PackageFailure(next.image(), manager, system::hasMounted), warn);
-        if (!plan(version, script, request, progress)) {
-          return new UpdateResult(script.pending(), script.keptBack(), null);
+        commit = plan(version, script, request, progress);
+        if (commit == null) {
+          return new UpdateResult(script.pending(), script.omissions(), null);
         }
         account = ChangeAccount.ofUpdate(library, trees, version);
         account.unlock(system.files());
         if (!install(version, script, progress)) {
-          return new UpdateResult(script.pending(), script.keptBack(), null);
+          return new UpdateResult(script.pending(), script.omissions(), null);
         }
         List<String> names = script.pending().stream().map(each -> each.split(" ", 2)[0]).toList();
         account.restore(system.files(), names, warn);
@@ -127,13 +131,13 @@ public final class PackageUpdate {
         system.requireNoLostWrites();
       }
       guard.requireStillBootable();
-      CheckInResult result = next.commit(live, request.commit().apply(script.pending()), progress);
+      CheckInResult result = next.commit(live, commit, progress);
       if (result != null) {
         recordConflicts(account, result, warn);
         result.notes().forEach(warn);
         new NewIdentity(library).warnings(result).forEach(progress::note);
       }
-      return new UpdateResult(script.pending(), script.keptBack(), result);
+      return new UpdateResult(script.pending(), script.omissions(), result);
     }
   }
 
@@ -148,14 +152,16 @@ public final class PackageUpdate {
     }
   }
 
-  /** Returns whether there is anything to install. */
-  private static boolean plan(
+  /** Returns null if nothing is to be installed. */
+  private static @Nullable CommitRequest plan(
       ImageReference version, UpdateScript script, UpdateRequest request, Progress progress)
       throws IOException {
     progress.begin("checking " + version + " for updates", -1);
-    script.plan();
+    script.plan(request.isWithdrawn());
     progress.end();
-    return !script.pending().isEmpty() && request.proceeds().apply(script.pending());
+    return script.pending().isEmpty()
+        ? null
+        : request.commit().apply(script.pending()).orElse(null);
   }
 
   /** Returns whether any package was changed. */

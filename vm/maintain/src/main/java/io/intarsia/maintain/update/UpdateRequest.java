@@ -2,24 +2,20 @@ package io.intarsia.maintain.update;
 
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.live.CommitRequest;
-import io.intarsia.maintain.system.OpenSystem;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * The options of an update. Both functions get the {@linkplain UpdateResult#pending pending
- * changes}, and are not called if there are none.
+ * The options of an update.
  *
- * @param proceeds whether to install them
+ * @param isWithdrawn whether a {@code NAME VERSION} must not be installed
+ * @param commit gets the {@linkplain UpdateResult#pending pending changes}, if there are any, and
+ *     returns how to store them, or nothing to decline them
  * @param timeout for finding the updates, and again for installing them; at least a second
  */
 public record UpdateRequest(
-    IoFunction<List<String>, Boolean> proceeds,
-    Function<List<String>, CommitRequest> commit,
-    Duration timeout) {
-  public UpdateRequest(
-      IoFunction<List<String>, Boolean> proceeds, Function<List<String>, CommitRequest> commit) {
-    this(proceeds, commit, OpenSystem.TIMEOUT);
-  }
-}
+    Predicate<String> isWithdrawn,
+    IoFunction<List<String>, Optional<CommitRequest>> commit,
+    Duration timeout) {}

@@ -11,6 +11,18 @@
   echo 'Dpkg::Options { "--force-confdef"; "--force-confold"; "--force-unsafe-io"; };'
 } >/run/apt.conf
 
+# The first pin that matches a version counts, so these come before the system's own.
+if test -s /run/packages/withdrawn; then
+  preferences=/etc/apt/preferences
+  eval "$(apt-config shell preferences Dir::Etc::preferences/f)"
+  {
+    # shellcheck disable=SC2183
+    printf 'Package: %s\nPin: version %s\nPin-Priority: -1\n\n' $(cat /run/packages/withdrawn)
+    test ! -f "$preferences" || cat "$preferences"
+  } >/run/preferences
+  echo 'Dir::Etc::preferences "/run/preferences";' >>/run/apt.conf
+fi
+
 installed() {
   dpkg-query -Wf '${db:Status-Status} ${Package} ${Version}\n' | sed -n 's/^installed //p'
 }
@@ -71,11 +83,12 @@ plan_kernels() {
   sed 's/^/remove /' kernels >&3
 }
 
-# Prints the packages that have a newer candidate, which the plan does not install.
+# Prints the packages that have a newer candidate, which the plan does not install, unless they are held.
 kept_back() {
   apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
   sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' candidates | while read -r name old new; do
-    if test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan; then
+    if test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan ||
+      grep -qxF "${name%:*}" held; then
       continue
     elif apt-cache -c /run/apt.conf show "$name=$new" | grep -qE '^Phased-Update-Percentage: [0-9]{1,2}$'; then
       echo "warn the update of $name waits for the end of its phased rollout"
@@ -85,10 +98,29 @@ kept_back() {
   done
 }
 
+# Prints the sources that have a list, or with --no-release-info all of them.
+sources() {
+  # shellcheck disable=SC2016
+  apt-get -c /run/apt.conf indextargets "$@" --format '$(SITE) $(RELEASE)' 'Created-By: Packages' |
+    sed -E 's, \.?/?$,,'
+}
+
+# Without a preferred source, apt would take the packages of one that the system has ranked lower.
+# Ubuntu's own pins only rank later updates of the same release higher.
+ranks_sources() {
+  apt-config dump APT::Default-Release | grep -q '"..*"' ||
+    grep -rqsiE --exclude='ubuntu-pro-*' '^Pin: *(release|origin)' /etc/apt/preferences /etc/apt/preferences.d
+}
+
 plan() {
-  refresh || return
+  if ! refresh; then
+    sources >reachable
+    sources --no-release-info | grep -vxFf reachable >unreachable || return
+    sed 's/^/unreachable /' unreachable >&3
+    test -s reachable && ! ranks_sources || return 0
+  fi
   set -- /run/cache/lists/*Packages*
-  test -e "$1" || { echo 'the image has no package sources' && return 1; }
+  test -e "$1" || test -s unreachable || { echo 'the image has no package sources' && return 1; }
   # An update that would remove a package that the user asked for is kept back.
   method=dist-upgrade
   if ! simulate plan $method || removes_manual; then

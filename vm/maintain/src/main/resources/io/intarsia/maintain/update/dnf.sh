@@ -16,11 +16,11 @@ rpm --eval '
 %%_netsharedpath %{?_netsharedpath:%{_netsharedpath}:}/dev:/proc:/sys' >>/run/home/.rpmmacros
 
 # Amazon Linux reads the frozen repository of its installed version, unless the user has chosen one.
-release=
-if grep -qsE '^ID="?amzn"?$' /etc/os-release && test ! -e /etc/dnf/vars/releasever &&
-  test ! -e /etc/yum/vars/releasever; then
-  release=latest
+release='' frozen=''
+if grep -qsE '^ID="?amzn"?$' /etc/os-release; then
+  test -e /etc/dnf/vars/releasever || test -e /etc/yum/vars/releasever && frozen=yes || release=latest
 fi
+: >>unreachable
 
 # The running kernel is the host's.
 run() {
@@ -30,7 +30,9 @@ run() {
     --setopt=logdir=/run/cache/log --setopt=log_size=0 \
     --setopt='*.skip_if_unavailable=0' --setopt='*.metadata_expire=-1' --setopt=best=0 \
     --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
-    --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 "$@"
+    --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 \
+    $(sed 's/.*/--setopt=&.enabled=0/' unreachable) \
+    $(sed 's/ /-/; s/^/--exclude=/' /run/packages/withdrawn) "$@"
 }
 
 # Prints what was logged against a transaction. In the log of dnf 5, the messages of rpm and others
@@ -53,11 +55,34 @@ installed() {
   rpm -qa | grep -v ^gpg-pubkey- | sort
 }
 
-# Prints NAME VERSION for each newer version, even if it is locked or excluded. Plugins may print too.
+# Prints NAME VERSION for each newer version that is not excluded. Plugins may print too.
 updates() {
-  test "$program" = dnf5 && everywhere='*' || everywhere=all
-  run --quiet --setopt=disable_excludes="$everywhere" repoquery --upgrades \
-    --queryformat '= %{name} %{evr}\n' >answer && sed -n 's/^= //p' answer
+  run --quiet repoquery --upgrades --queryformat '= %{name} %{evr}\n' >answer &&
+    sed -n 's/^= //p' answer
+}
+
+# Reports the packages on standard input with the word $1, unless they are locked.
+report() {
+  {
+    sed -E '/^#/d; s/^!//; s/^[0-9]+://; s/-[^-]+-[^-]+$//' /etc/dnf/plugins/versionlock.list
+    sed -nE 's/^name *= *"(.*)".*/\1/p' /etc/dnf/versionlock.toml
+  } >locked 2>/dev/null
+  sed 's/ .*//' | grep -vxFf locked | sed "s/^/$1 /" >&3
+}
+
+# Finds the repositories that cannot be read, and prints the others.
+probe() {
+  run --quiet repolist >answer || return
+  sed -n '/^repo id/,${/^repo id/!s/ .*//p;}' answer | while read -r id; do
+    if run --repo="$id" makecache >&2 </dev/null; then echo "$id"; else echo "$id" >>failed; fi
+  done
+  cat failed >unreachable
+}
+
+# Reports the updates that only the latest version of a frozen repository has.
+beyond_frozen() {
+  (release=latest && updates) >latest || { echo 'unreachable of the latest version' >&3 && return; }
+  grep -vxFf available latest | report frozen
 }
 
 # Prints those that an upgrade would install. Only a transaction honors version locks, and dnf fails
@@ -80,19 +105,25 @@ superseded() {
 }
 
 plan() {
-  run makecache || return
+  run makecache || probe >reachable || return
+  sed 's/^/unreachable /' unreachable >&3
+  # Without a preferred repository, dnf would take the packages of one with a lower priority.
+  if test -s unreachable && { test ! -s reachable || grep -rqsE '^priority *=' /etc/yum.repos.d; }; then
+    return 0
+  fi
   set -- /run/cache/dnf/*/repodata
   test -e "$1" || { echo 'the image has no package sources' && return 1; }
   updates >available && planned >allowed && superseded >kernels || return
   sed 's/^/install /' allowed >&3
   sed 's/^/remove /' kernels >&3
   sed 's/ .*//' allowed >names
-  sed 's/ .*//' available | grep -vxFf names | sed 's/^/keep /' >&3
+  sed 's/ .*//' available | grep -vxFf names | report keep
+  test -z "$frozen" || beyond_frozen
 }
 
 upgrade() {
   before_scriptlets && transact upgrade && superseded >kernels &&
     { test ! -s kernels || transact remove $(cat kernels); } &&
     after_scriptlets && updates >skipped || return
-  sed 's/\([^ ]*\).*/keep \1/' skipped >&3
+  report keep <skipped
 }

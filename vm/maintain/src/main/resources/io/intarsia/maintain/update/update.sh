@@ -1,10 +1,14 @@
 # Updates a system from its own repositories. The script $1 defines the functions plan, upgrade and
 # installed. The task $2 is plan, and then upgrade; the working directory is kept in between.
+# /run/packages/withdrawn lists what must not be installed, one per line: NAME VERSION.
 #
 # The programs' output goes to standard error. The functions report on file descriptor 3:
 #   install NAME VERSION
 #   remove NAME
-#   keep NAME             it has an update that is not installed
+#   keep NAME             it has an update that is not installed, although it is not held
+#   frozen NAME           it has one in a later version of the repository
+#   unreachable SOURCE    the plan was made without this repository
+#   snap NAME
 #   warn TEXT
 #   unchanged             the upgrade has changed no package
 # shellcheck shell=sh source=/dev/null
@@ -12,6 +16,9 @@ exec 3>&1 >&2 </dev/null
 cd /run/cache || exit
 . "/run/packages/$1"
 if test "$2" = plan; then
+  for snap in /var/lib/snapd/snaps/*_*.snap /var/lib/snapd/seed/snaps/*_*.snap; do
+    test ! -e "$snap" || { snap=${snap##*/} && echo "snap ${snap%_*}" >&3; }
+  done
   plan
 else
   before=$(installed)

@@ -18,7 +18,6 @@ import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.status.ShortList;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.rebase.Rebase;
@@ -26,6 +25,8 @@ import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.scan.VersionScan;
+import io.intarsia.maintain.system.BadChangeException;
+import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
@@ -41,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -96,9 +98,35 @@ final class HostPatchOperations implements PatchOperations {
 
   @Override
   public Rebased rebase(
-      ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      ImageReference version,
+      @Nullable ImageReference oldBase,
+      ImageReference newBase,
+      VersionStatus.PatchStep step)
       throws IOException {
     program.hint("rebasing " + version + " onto " + newBase);
+    try {
+      return rebase(version, oldBase, newBase, step, true);
+    } catch (LibraryException online) {
+      if (online instanceof BadChangeException || Thread.currentThread().isInterrupted()) {
+        throw online;
+      }
+      program.hint("rebasing " + version + " without its repositories");
+      try {
+        return rebase(version, oldBase, newBase, step, false);
+      } catch (LibraryException offline) {
+        online.addSuppressed(offline);
+        throw online;
+      }
+    }
+  }
+
+  private Rebased rebase(
+      ImageReference version,
+      @Nullable ImageReference oldBase,
+      ImageReference newBase,
+      VersionStatus.PatchStep step,
+      boolean online)
+      throws IOException {
     var request =
         new RebaseRequest(
             null,
@@ -106,8 +134,9 @@ final class HostPatchOperations implements PatchOperations {
             null,
             /* keepDefault= */ true,
             /* dryRun= */ false,
-            /* online= */ true,
-            /* allowsRemovals= */ false);
+            online,
+            /* allowsRemovals= */ false,
+            step);
     RebaseResult result =
         new Rebase(systems).run(version, oldBase, newBase, request, program.progress());
     CheckInResult created = result.version();
@@ -135,41 +164,45 @@ final class HostPatchOperations implements PatchOperations {
   }
 
   @Override
-  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+  public Upgraded upgrade(
+      ImageReference version,
+      Predicate<String> isWithdrawn,
+      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
       throws IOException {
     program.hint("checking " + version + " for package updates");
     var request =
         new UpdateRequest(
-            proceeds,
-            changes ->
-                new CommitRequest(
-                    null,
-                    Counts.text(changes.size(), "package", "packages") + " updated",
-                    null,
-                    true));
+            isWithdrawn,
+            changes -> {
+              String message = Counts.text(changes.size(), "package", "packages") + " updated";
+              return begin
+                  .apply(changes)
+                  .map(new CommitRequest(null, message, null, true)::withPatchStep);
+            },
+            OpenSystem.TIMEOUT);
     UpdateResult result = new PackageUpdate(systems).run(version, request, program.progress());
-    List<String> kept = result.keptBack();
-    if (!kept.isEmpty()) {
-      program.note(
-          version + ": a hold or a dependency prevents the update of " + ShortList.of(kept));
-    }
     return new Upgraded(
-        result.pending(), result.version() == null ? null : reference(result.version()));
+        result.pending(),
+        result.omissions(),
+        result.version() == null ? null : reference(result.version()));
   }
 
   @Override
   public VersionScan scan(ImageReference version) throws IOException {
     program.hint("scanning " + version);
-    VersionScan result = scanner.scan(library, version);
+    VersionScan result = scanner.scanDespiteOutage(library, version);
     result.warnings().forEach(this::warnOnce);
     return result;
   }
 
   @Override
-  public VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException {
+  public Booted boot(
+      @Nullable ImageReference previous, ImageReference version, @Nullable String test)
+      throws IOException {
     program.hint("testing whether " + version + " boots");
+    BootTest boots = new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note);
     BootResult result =
-        new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note).run(version, test);
+        previous == null ? boots.run(version, test) : boots.runAfterChange(previous, version, test);
     if (result.outcome() != BackupCheck.Outcome.PASSED
         || !result.failedServices().names().isEmpty()) {
       result.testOutput().lines().forEach(line -> program.note(version + ": " + line));
@@ -178,7 +211,7 @@ final class HostPatchOperations implements PatchOperations {
         program.note("the console log of " + version + " is in " + log);
       }
     }
-    return result.summary();
+    return new Booted(result.summary(), result.hostFault());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.intarsia.cli.command.modify;
 
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
+import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.cli.command.DiskServingCommand;
 import io.intarsia.cli.command.inspect.ScanCommand;
 import io.intarsia.cli.scan.VersionScanner;
@@ -72,7 +73,7 @@ public final class PatchCommand extends DiskServingCommand {
           "--reject-findings",
           "SEVERITY",
           ScanCommand::severity,
-          "Reject a version if its scan would exit with 5, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
+          "Reject a version if its scan has a new gap, or a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
   private final Argument<Path> advisories =
       directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
 
@@ -83,7 +84,7 @@ public final class PatchCommand extends DiskServingCommand {
         "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
             + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
         "The command can run every night. With nothing new, it creates no version. With a server, it requires a --release token.",
-        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1. A stale or missing feed turns 0 and 4 into 5.");
+        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1. An update that was left out, or a stale or missing feed, turns 0 and 4 into 5.");
     runsPrograms();
     examples(
         "intarsia patch --derived-from debian",
@@ -168,11 +169,11 @@ public final class PatchCommand extends DiskServingCommand {
 
   private static int status(List<PatchOutcome> outcomes, boolean hadFeedProblems) {
     var open =
-        outcomes.stream().map(PatchOutcome::result).filter(each -> !each.isCurrent()).toList();
-    if (!open.stream().allMatch(PatchOutcome.Result::isDeferred)) {
+        outcomes.stream().map(PatchOutcome::result).filter(each -> !each.isUpdated()).toList();
+    if (!open.stream().allMatch(PatchAttempt.Result::isDeferred)) {
       return ExitStatus.FAILED;
     }
-    if (hadFeedProblems) {
+    if (hadFeedProblems || !outcomes.stream().allMatch(PatchOutcome::isComplete)) {
       return ExitStatus.SCAN_INCOMPLETE;
     }
     return open.isEmpty() ? ExitStatus.DONE : ExitStatus.UPDATES_PENDING;

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Columns;
@@ -7,6 +8,7 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.status.OmissionText;
 import io.intarsia.maintain.patch.PatchOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ final class PatchReport {
         .put("result", outcome.result().word())
         .put("reason", outcome.reason())
         .putOptional("packages", number(outcome.packages()));
+    StatusReport.omissions(json, outcome.omissions());
     StatusReport.scan(json, "scanBefore", outcome.before());
     StatusReport.scan(json, "scanAfter", outcome.after().scan());
     StatusReport.boot(json, outcome.after().boot());
@@ -63,16 +66,17 @@ final class PatchReport {
                 Optional.ofNullable(each.after().boot())
                     .map(boot -> boot.result().word())
                     .orElse(NONE))
-        .left("RESULT", each -> each.result().word())
-        .print(text, outcomes.stream().map(PatchReport::row).toList());
+        .left("RESULT", PatchReport::result)
+        .print(text, outcomes);
   }
 
-  /** The figures of a withdrawn version would look like those of a new release. */
-  private static PatchOutcome row(PatchOutcome outcome) {
-    return outcome.result() == PatchOutcome.Result.WITHDRAWN
-        ? new PatchOutcome(
-            outcome.from(), null, outcome.result(), outcome.reason(), null, outcome.before())
-        : outcome;
+  private static String result(PatchOutcome outcome) {
+    List<String> causes =
+        outcome.omissions().stream().map(each -> each.cause().word()).distinct().toList();
+    String word = outcome.result().word();
+    return causes.isEmpty() || causes.equals(List.of(word))
+        ? word
+        : word + " (left: " + String.join(", ", causes) + ")";
   }
 
   private static List<String> remarks(PatchOutcome outcome) {
@@ -81,14 +85,19 @@ final class PatchReport {
     if (outcome.reason() != null) {
       remarks.add(image + ": " + outcome.reason());
     }
+    List<Omission> others =
+        outcome.omissions().stream().filter(each -> !each.needsAction()).toList();
+    if (!others.isEmpty()) {
+      remarks.add(image + ": " + OmissionText.of(others));
+    }
     VersionStatus.Scan scan = outcome.to() == null ? outcome.before() : outcome.after().scan();
-    if (scan != null && outcome.result().isCurrent() && scan.fixable().total() > 0) {
+    if (scan != null && outcome.result().isUpdated() && scan.fixable().total() > 0) {
       remarks.add(
           "%1$s: %2$s a fix that the package manager could not install; run 'intarsia scan %1$s --ignore-unfixed'"
               .formatted(
                   image, Counts.text(scan.fixable().total(), "finding has", "findings have")));
     }
-    if (scan != null && outcome.result().isCurrent() && !scan.isComplete()) {
+    if (scan != null && outcome.result().isUpdated() && !scan.isComplete()) {
       remarks.add(
           "%1$s: the scan is incomplete (+); run 'intarsia scan %1$s' to see why".formatted(image));
     }

@@ -421,8 +421,7 @@ class VersionTrustTest {
       }
       write(images, live.name());
       String distrust = images.distrust(live.name());
-      images.commit(
-          live.name(), new CommitRequest(image, null, parent, false, null), Progress.none());
+      images.commit(live.name(), new CommitRequest(image, null, parent, false), Progress.none());
       assertThat(distrust == null).isEqualTo(library.distrust(ref(image)) == null);
     }
   }

@@ -237,7 +237,7 @@ class AdvisoryDownloadTest {
             .hasMessageContaining("no advisories for Rocky Linux");
       }
       VersionScan web = scanner.scan(library, new ImageReference("web", 1));
-      assertThat(web.passesGates()).isTrue();
+      assertThat(web.gaps()).isEmpty();
       assertThat(web.findings())
           .extracting(each -> each.description().split(" ", -1)[2], Vulnerability::isFixable)
           .containsExactly(tuple("sudo", true), tuple("ghost", false));

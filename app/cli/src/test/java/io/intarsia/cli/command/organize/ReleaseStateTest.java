@@ -1,9 +1,13 @@
 package io.intarsia.cli.command.organize;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchInputs;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
@@ -13,6 +17,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
@@ -25,7 +30,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -241,6 +249,64 @@ class ReleaseStateTest {
     run("remove web@3");
     assertThat(states("")).isEqualTo("released* candidate withdrawn candidate");
     assertThat(readable()).containsExactly(1, 4);
+    assertThat(recordedStates()).isEqualTo("released candidate released released candidate");
+  }
+
+  @Test
+  void theRecordThatAddsAVersionHasItsState() throws IOException {
+    run("add web", "add web --keep-default", "add web");
+    assertThat(recordedStates()).isEqualTo("released candidate candidate");
+  }
+
+  /** The first state that the records give to each version. */
+  private String recordedStates() throws IOException {
+    Map<Long, String> states = new TreeMap<>();
+    try (Store store = Store.open(home.resolve(".intarsia"), Access.READ)) {
+      for (long number = 1; store.records().exists(number); number++) {
+        CatalogChange change = VersionRecordCodec.decode(store.records().read(number)).change();
+        if (change instanceof CatalogChange.VersionAdded added && added.hasStatus()) {
+          states.put(added.id().number(), added.status().state().word());
+        } else if (change instanceof CatalogChange.StatusChanged changed && isMigration(changed)) {
+          changed
+              .statuses()
+              .forEach(each -> states.put(each.id().number(), each.status().state().word()));
+        }
+      }
+    }
+    return String.join(" ", states.values());
+  }
+
+  private static boolean isMigration(CatalogChange.StatusChanged changed) {
+    return Objects.requireNonNull(changed.statuses().getFirst().status().decision()).by() == null;
+  }
+
+  @Test
+  void attemptsBelongToTheImageAndItsWriters() throws IOException {
+    run("add web", "add web", "access web --grant anna.test:read");
+    var attempt =
+        new PatchAttempt(
+            new PatchInputs("0123456789abcdef", "aa", "bb"),
+            1,
+            null,
+            PatchAttempt.Result.INCOMPLETE,
+            "why",
+            List.of(new Omission(Omission.Cause.FROZEN, "bash")),
+            null);
+    try (LibraryServices library = open()) {
+      library.releases().recordAttempt("web", attempt);
+      library.releases().recordAttempt("web", attempt);
+    }
+    run("remove web@1", "rename web shop", "rebuild catalog", "gc", "verify");
+    try (LibraryServices library = open();
+        LocalServices reader =
+            LocalServices.of(library).forUser(new Principal("anna.test", Set.of(), false))) {
+      List<PatchAttempt> found = library.releases().attempts("shop", 10);
+      assertThat(found)
+          .containsExactly(attempt.signed(Objects.requireNonNull(found.getFirst().by())));
+      assertThat(reader.releases().attempts("shop", 10)).isEmpty();
+      assertThatThrownBy(() -> reader.releases().recordAttempt("shop", attempt))
+          .isInstanceOf(NotAllowedException.class);
+    }
   }
 
   private List<Integer> readable() throws IOException {

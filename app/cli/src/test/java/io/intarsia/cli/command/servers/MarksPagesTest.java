@@ -163,7 +163,9 @@ class MarksPagesTest {
         "base@1",
         VersionStatus.of(new Boot(Boot.Result.PASSED, "login prompt", false, List.of(), null)));
     run("default base@1");
-    record("base@1", VersionStatus.of(new VersionStatus.PatchProblem("it was withdrawn", null)));
+    record(
+        "base@1",
+        VersionStatus.of(new VersionStatus.PatchProblem("it was withdrawn", List.of(), null)));
     assertThat(admin.text("/images/base"))
         .contains("patch base --retry", "the state of its services is unknown")
         .doesNotContain("To install the updates");
@@ -171,7 +173,9 @@ class MarksPagesTest {
 
   @Test
   void marksRevealNothingOfUnreadableImages() throws Exception {
-    record("web@1", VersionStatus.of(new VersionStatus.PatchProblem("cannot read base@2", null)));
+    record(
+        "web@1",
+        VersionStatus.of(new VersionStatus.PatchProblem("cannot read base@2", List.of(), null)));
     try (PageVisitor anna = new PageVisitor(library, ANNA)) {
       assertThat(marks(anna, "/images")).isEmpty();
       run("access web --grant anna.test:read");

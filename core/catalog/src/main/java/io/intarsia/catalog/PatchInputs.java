@@ -1,0 +1,21 @@
+package io.intarsia.catalog;
+
+/**
+ * What an attempt of {@code patch} applies to the default version.
+ *
+ * @param attempt the attempt's ID, which is unique in its image
+ * @param source the ID of the new base or download; empty if there is none
+ * @param changes a digest of the package manager's plan; empty if there is none
+ */
+public record PatchInputs(String attempt, String source, String changes) {
+  public PatchInputs {
+    if (!attempt.matches("[0-9a-f]{16}") || !(source + changes).matches("[0-9a-f]{0,128}")) {
+      throw new IllegalArgumentException("the inputs of an attempt are malformed");
+    }
+  }
+
+  /** Whether another attempt has applied the same. */
+  public boolean repeats(PatchInputs other) {
+    return source.equals(other.source) && changes.equals(other.changes);
+  }
+}

@@ -1,0 +1,130 @@
+package io.intarsia.maintain.patch;
+
+import io.intarsia.catalog.PatchInputs;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.library.Library;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** An image's versions, with the steps that {@code patch} has recorded in them. */
+final class ImageHistory {
+  /** Includes removed versions, because a removal undoes neither a rejection nor a rollback. */
+  private final SequencedMap<String, VersionSummary> versions = new LinkedHashMap<>();
+
+  private final VersionSummary current;
+
+  ImageHistory(Library library, VersionSummary current) throws IOException {
+    this.current = current;
+    Stream.concat(
+            library.versions(current.image()).stream(), library.removed(current.image()).stream())
+        .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
+        .forEach(each -> versions.put(each.reference().toString(), each));
+  }
+
+  static boolean isStep(VersionSummary version, PatchStep.Kind kind) {
+    return hasStep(version, step -> step.kind() == kind);
+  }
+
+  private static boolean hasStep(VersionSummary version, Predicate<PatchStep> condition) {
+    PatchStep step = version.status().patchStep();
+    return step != null && condition.test(step);
+  }
+
+  /** A version and its ancestors in this image, nearest first. A download starts afresh. */
+  List<VersionSummary> lineage(VersionSummary version) {
+    Set<VersionSummary> lineage = new LinkedHashSet<>();
+    VersionSummary each = versions.get(version.reference().toString());
+    while (each != null && lineage.add(each) && !isStep(each, PatchStep.Kind.DOWNLOAD)) {
+      each = versions.get(each.derivedFrom());
+    }
+    return List.copyOf(lineage);
+  }
+
+  /** Whether a version is built on a base or download. A download may have been stored twice. */
+  boolean contains(VersionSummary version, ImageReference source) {
+    VersionSummary download = versions.get(source.toString());
+    return lineage(version).stream()
+        .anyMatch(each ->
+            download == null
+                ? source.toString().equals(each.derivedFrom())
+                : each.id().equals(download.id()));
+  }
+
+  VersionSummary current() {
+    return current;
+  }
+
+  List<VersionSummary> withdrawn() {
+    return versions.values().stream()
+        .filter(each -> state(each) == ReleaseState.WITHDRAWN)
+        .toList();
+  }
+
+  /** The newest release before a version that still exists, or else the default version. */
+  VersionSummary releaseBefore(VersionSummary version) {
+    return versions.values().stream()
+        .filter(each -> each.version() < version.version() && each.removed() == null)
+        .filter(each -> state(each) == ReleaseState.RELEASED)
+        .findFirst()
+        .orElse(current);
+  }
+
+  /**
+   * The versions that were made from the default version with the same inputs, newest first. One
+   * whose run was killed before it had accounted for the changes does not count.
+   */
+  Stream<VersionSummary> made(PatchInputs inputs) {
+    return versions.values().stream()
+        .filter(each -> state(each).wasNeverReleased())
+        .filter(each ->
+            hasStep(
+                each,
+                step ->
+                    step.from() == current.version()
+                        && step.isAccounted()
+                        && step.inputs() != null
+                        && step.inputs().repeats(inputs)));
+  }
+
+  /** The newest candidate that a user has added since the default version. */
+  Optional<VersionSummary> usersCandidate() {
+    return versions.values().stream()
+        .filter(each -> each.version() > current.version() && each.removed() == null)
+        .filter(each -> state(each) == ReleaseState.CANDIDATE && each.status().patchStep() == null)
+        .findFirst();
+  }
+
+  /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
+  List<ImageReference> obsolete(VersionSummary latest) {
+    Set<VersionSummary> needed = new HashSet<>(lineage(current));
+    needed.addAll(lineage(latest));
+    versions.values().stream()
+        .filter(each -> isStep(each, PatchStep.Kind.DOWNLOAD))
+        .findFirst()
+        .ifPresent(needed::add);
+    return versions.values().stream()
+        .filter(each ->
+            each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
+        .filter(each ->
+            hasStep(
+                each, step -> each.version() < latest.version() || step.from() < current.version()))
+        .map(VersionSummary::reference)
+        .toList();
+  }
+
+  private static ReleaseState state(VersionSummary version) {
+    return version.status().state();
+  }
+}
