@@ -207,8 +207,21 @@ public sealed interface CatalogChange {
       long virtualBytes,
       byte[] key,
       @Nullable LiveBase base,
-      @Nullable LiveHost host)
+      @Nullable LiveHost host,
+      boolean isLocal)
       implements CatalogChange {
+    /** With the default durability; {@code isLocal} turns off the journal of a cluster. */
+    public LiveCreated(
+        String name,
+        String owner,
+        Instant created,
+        long virtualBytes,
+        byte[] key,
+        @Nullable LiveBase base,
+        @Nullable LiveHost host) {
+      this(name, owner, created, virtualBytes, key, base, host, false);
+    }
+
     public LiveCreated {
       created = CatalogLimits.requireTime(created);
       if (virtualBytes < 0) {

@@ -7,6 +7,7 @@ import io.intarsia.cluster.database.ClusterCoordination;
 import io.intarsia.cluster.database.Database;
 import io.intarsia.cluster.database.HostIdentity;
 import io.intarsia.cluster.database.HostLeases;
+import io.intarsia.cluster.database.JournalRows;
 import io.intarsia.cluster.database.LogRows;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.database.Values;
@@ -61,6 +62,8 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
   private final RecoveryLog recoveryLog;
   private final Recovery recovery;
   private final UnusedObjects unused;
+  private final JournalRows journalRows;
+  private final ClusterJournals journals;
   private final RangeCache cache;
   private final Downloads downloads;
   private final StagingArea staging;
@@ -95,6 +98,8 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
     this.recoveryLog = new RecoveryLog(new LogRows(checked), values, check, bucket, temporary);
     this.recovery = new Recovery(check, recoveryLog, bucket, temporary);
     this.unused = new UnusedObjects(rows, recoveryLog, bucket);
+    this.journalRows = new JournalRows(checked, coordination);
+    this.journals = new ClusterJournals(journalRows, bucket, recoveryLog::store);
     this.cache = new RangeCache(settings.directory().resolve("cache"), settings.cacheBytes());
     this.downloads =
         new Downloads(cache, bucket::read, DOWNLOAD_THREADS, this::downloadTimeoutNanos);
@@ -106,7 +111,7 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
     this.hostId = identity.id();
     NodeRows nodes = new NodeRows(database);
     NodeCalls calls = new PeerCalls(nodes::list, () -> nodes.agreement().secret());
-    this.host = new HostLeases(database, identity, calls, log);
+    this.host = new HostLeases(database, identity, calls, journals, log);
     File cacheDirectory = settings.directory().resolve("cache").toFile();
     this.spaceWatch =
         SpaceWatch.start(cache.yieldingTo(() -> freeBytes(cacheDirectory), CACHE_SHARE));
@@ -240,7 +245,7 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
   @Override
   public long collectObjects() throws IOException {
     recoveryLog.compact();
-    return unused.retireOrphans();
+    return unused.retireOrphans() + journals.deleteOrphans();
   }
 
   @Override
@@ -369,6 +374,7 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
     spaceWatch.close();
     reserveWatch.close();
     downloads.close();
+    journalRows.close();
     database.close();
     bucket.close();
   }

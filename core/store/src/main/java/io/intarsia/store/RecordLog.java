@@ -47,8 +47,11 @@ public interface RecordLog {
   /** The format of records that add a version with its state, or concern an attempt of patch. */
   int ATTEMPT_VERSION = 13;
 
+  /** The format of records that choose local durability. Its readers also know the journal. */
+  int JOURNAL_VERSION = 14;
+
   /** The newest format that this release reads. */
-  int NEWEST_VERSION = ATTEMPT_VERSION;
+  int NEWEST_VERSION = JOURNAL_VERSION;
 
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param committedAt when its last automatic commit cut the disk; null unless its base has changes
  *     that are in no version
  * @param otherDisks the live images that the store has recorded as belonging to the same VM
+ * @param durability null unless the store is a cluster whose database answers
  */
 public record LiveImage(
     String name,
@@ -34,7 +35,8 @@ public record LiveImage(
     @Nullable LiveVm vm,
     @Nullable LiveWrites writes,
     @Nullable Instant committedAt,
-    List<String> otherDisks) {
+    List<String> otherDisks,
+    @Nullable LiveDurability durability) {
 
   /** A live image in a store that is not shared. */
   public LiveImage(
@@ -55,7 +57,8 @@ public record LiveImage(
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** The size of its uncommitted writes; null if it is unknown. */
@@ -85,6 +88,11 @@ public record LiveImage(
     return committedAt == null
         ? null
         : Duration.ofSeconds(Math.max(0, Duration.between(committedAt, Instant.now()).toSeconds()));
+  }
+
+  /** See {@link LiveDurability#journalBytes}. */
+  public @Nullable Long journalBytes() {
+    return durability == null ? null : durability.journalBytes();
   }
 
   /** See {@link LiveWrites#orphaned}. */

@@ -47,6 +47,7 @@ public final class LiveImages implements LiveService {
   private final Orphans orphans;
   private final DiskGroups groups;
   private final WriteAllowance allowance;
+  private final JournalWatch journalWatch;
 
   /** By ID. A closed image still references its caches, so each open evicts the closed ones. */
   private final Map<Long, OpenImage> open = new ConcurrentHashMap<>();
@@ -78,6 +79,11 @@ public final class LiveImages implements LiveService {
     this.orphans = new Orphans(library, directory);
     this.allowance = new WriteAllowance(directory.root());
     this.groups = new DiskGroups(library, this::newPrivateCommit, this::inUse);
+    this.journalWatch = new JournalWatch(library, this, open.values());
+  }
+
+  JournalWatch journalWatch() {
+    return journalWatch;
   }
 
   /**
@@ -135,6 +141,17 @@ public final class LiveImages implements LiveService {
   @Override
   public void createEmpty(String name, long size) throws IOException {
     add(overlay -> records().createEmpty(name, size, overlay));
+  }
+
+  @Override
+  public void createInCluster(
+      String name,
+      @Nullable ImageReference base,
+      @Nullable Integer disk,
+      @Nullable Long size,
+      boolean isLocal)
+      throws IOException {
+    add(overlay -> records().createInCluster(name, base, disk, size, isLocal, overlay));
   }
 
   /** Writes the records of new live images on this host, and returns the first id. */
@@ -195,26 +212,33 @@ public final class LiveImages implements LiveService {
       }
       OtherHosts.requireNothingToCommit(records(), states.of(disks));
     }
-    forceTakeOver(name);
+    takeOverUnasked(name, false);
   }
 
   @Override
   public void forceTakeOver(String name) throws IOException {
-    LiveRecord live = records().host() == null ? null : records().find(name);
-    if (live != null
-        && live.isHere()
+    takeOverUnasked(name, true);
+  }
+
+  private void takeOverUnasked(String name, boolean isForced) throws IOException {
+    if (records().host() == null) {
+      add(overlay -> records().takeOver(name, overlay));
+      return;
+    }
+    LiveRecord live = records().find(name);
+    if (live.isHere()
         && WriterHost.read(library, live.id()) == null
         && records().groupOf(live).size() > 1) {
       return; // a script names each disk of a VM, and the first has brought the others
     }
-    add(overlay -> records().takeOver(name, overlay));
+    add(overlay -> JournalReplay.takeOver(library, live, isForced, overlay));
   }
 
   /** Forces a takeover if the live image still has the {@linkplain LiveState#mark mark} seen. */
   public void takeOver(String name, String seen) throws IOException {
     LiveState now = states.find(name);
     now.require(seen);
-    add(overlay -> records().takeOver(now.record(), overlay));
+    add(overlay -> JournalReplay.takeOver(library, now.record(), false, overlay));
   }
 
   /**
@@ -313,6 +337,7 @@ public final class LiveImages implements LiveService {
     LiveRecord live = records().find(unique);
     SharedDisk shared = (SharedDisk) open(unique);
     shared.disk().skipSyncs();
+    shared.setTemporary(true);
     TemporaryImage image = new TemporaryImage(this, directory, live, shared);
     directory.markTemporary(live);
     temporary.add(unique);
@@ -377,6 +402,7 @@ public final class LiveImages implements LiveService {
       throws IOException {
     if (presence == null) {
       presence = reporter.attend();
+      journalWatch.start();
     }
     LiveRecord live = OtherHosts.toOpen(records(), name);
     OpenImage image = enter(live);
@@ -409,7 +435,7 @@ public final class LiveImages implements LiveService {
   }
 
   /** Registers the caller as a user. */
-  private OpenImage enter(LiveRecord live) throws IOException {
+  OpenImage enter(LiveRecord live) throws IOException {
     LiveLock.awaitCommit(directory.of(live));
     return enterLocked(live);
   }
@@ -419,7 +445,7 @@ public final class LiveImages implements LiveService {
     OpenImage image = open.get(live.id());
     if (image == null || !image.enter()) {
       StoreKeys keys = records().storeKeys();
-      image = OpenImage.open(library, directory, groups, live);
+      image = OpenImage.open(library, directory, groups, journalWatch.journals(), live);
       open.put(live.id(), image);
       if (keys instanceof KeyRing ring) {
         follower.start(ring);
@@ -593,6 +619,7 @@ public final class LiveImages implements LiveService {
    */
   @Override
   public synchronized void close() throws IOException {
+    journalWatch.close();
     IOException problem = null;
     Consumer<CheckInResult> listener = commitListener;
     if (listener != null) {

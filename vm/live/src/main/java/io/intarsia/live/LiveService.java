@@ -36,13 +36,27 @@ public interface LiveService extends AutoCloseable {
   /** Creates {@code size} bytes of zeros; throws {@link LibraryException} if the name is taken. */
   void createEmpty(String name, long size) throws IOException;
 
+  /**
+   * Like {@link #create}, or {@link #createEmpty} if there is no base, but chooses the durability.
+   *
+   * @param isLocal whether a flush returns once the writes are on the live image's host
+   * @throws LibraryException unless the store is a cluster
+   */
+  void createInCluster(
+      String name,
+      @Nullable ImageReference base,
+      @Nullable Integer disk,
+      @Nullable Long size,
+      boolean isLocal)
+      throws IOException;
+
   /** Grows a disk to {@code size} bytes; fails if it is in use or not smaller than that. */
   void resize(String name, long size) throws IOException;
 
   /**
-   * Moves a live image to this host, starting from its backing version. The other host's
-   * uncommitted writes remain there as a live image with a different name. The other disks of its
-   * VM move with it; naming one of them afterwards does nothing.
+   * Moves a live image to this host, starting from its backing version and journal. The other
+   * host's uncommitted writes remain there as a live image with a different name. The other disks
+   * of its VM move with it; naming one of them afterwards does nothing.
    *
    * @throws LibraryException if it is already here, is open on the other host, or may have writes
    *     that the other host can still commit

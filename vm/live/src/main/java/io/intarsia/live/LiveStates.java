@@ -55,6 +55,7 @@ public final class LiveStates {
     Set<String> unstopped =
         records.stream().anyMatch(LiveStates::isGone) ? unstoppedNodes() : Set.of();
     AbsentUsers users = new AbsentUsers(library);
+    Map<Long, LiveDurability> durabilities = LiveDurability.of(library.liveRecords(), records);
     List<LiveState> states = new ArrayList<>();
     for (LiveRecord live : records) {
       LiveRecord.Home home = live.home();
@@ -68,7 +69,12 @@ public final class LiveStates {
       states.add(
           new LiveState(
               live,
-              describe(live, isVoid ? null : report, LiveRecords.othersOf(live, groups), users)));
+              describe(
+                  live,
+                  isVoid ? null : report,
+                  LiveRecords.othersOf(live, groups),
+                  users,
+                  durabilities.get(live.id()))));
     }
     return states;
   }
@@ -115,7 +121,8 @@ public final class LiveStates {
       LiveRecord live,
       OverlayReports.@Nullable Report report,
       List<LiveRecord> others,
-      AbsentUsers users)
+      AbsentUsers users,
+      @Nullable LiveDurability durability)
       throws IOException {
     LiveRecord.Base base = live.base();
     LiveRecord.Home home = live.home();
@@ -141,7 +148,8 @@ public final class LiveStates {
         LiveVm.of(directory.of(live), running, LiveSeal.of(library)),
         writes,
         base == null || base.changes() == null ? null : base.changes().time(),
-        others.stream().map(LiveRecord::name).toList());
+        others.stream().map(LiveRecord::name).toList(),
+        durability);
   }
 
   private static @Nullable Long ageSeconds(

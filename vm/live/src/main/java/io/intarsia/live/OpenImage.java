@@ -5,19 +5,24 @@ import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.live.LiveJournals;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.OpenDisk;
+import io.intarsia.live.journal.Journal;
 import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayFiles;
+import io.intarsia.store.session.Journals;
 import io.intarsia.store.session.StoreHost;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A live image that this process has open, and the users that share it. Thread-safe. */
 final class OpenImage {
@@ -26,6 +31,7 @@ final class OpenImage {
   private final Closeable use;
   private final KeyLease lease;
   private final LayeredDisk disk;
+  private final @Nullable Journal journal;
   private final CommitSocket socket;
   private final Semaphore committing = new Semaphore(1);
   private final AtomicInteger handles = new AtomicInteger();
@@ -43,7 +49,9 @@ final class OpenImage {
       LiveLock lock,
       Closeable use,
       LayeredDisk disk,
+      @Nullable Journal journal,
       CommitSocket socket) {
+    this.journal = journal;
     this.library = library;
     this.live = live;
     this.lock = lock;
@@ -55,13 +63,17 @@ final class OpenImage {
 
   /** Throws {@link LiveInUseException} if another process has it open. */
   static OpenImage open(
-      LibraryServices library, LiveDirectory directory, DiskGroups groups, LiveRecord found)
+      LibraryServices library,
+      LiveDirectory directory,
+      DiskGroups groups,
+      Set<Journal> journals,
+      LiveRecord found)
       throws IOException {
     LiveLock lock = LiveLock.take(directory.of(found), found.name());
     try {
       Closeable use = library.liveRecords().use(found);
       try {
-        return open(library, directory, groups, found, lock, use);
+        return open(library, directory, groups, journals, found, lock, use);
       } catch (IOException | RuntimeException e) {
         use.close();
         throw e;
@@ -76,6 +88,7 @@ final class OpenImage {
       LibraryServices library,
       LiveDirectory directory,
       DiskGroups groups,
+      Set<Journal> journals,
       LiveRecord found,
       LiveLock lock,
       Closeable use)
@@ -91,6 +104,8 @@ final class OpenImage {
             && OverlayFiles.of(directory.layers(live)).firstLayer() < live.firstLayer()
             && !trySync(library.liveRecords());
     LayerKeys keys = keys(library, live);
+    Journals.Position journaled =
+        live.home() == null ? null : new JournalMark(directory, live.id()).take();
     LayeredDisk disk =
         LayeredDisk.open(
             directory.layers(live),
@@ -102,7 +117,15 @@ final class OpenImage {
       disk.followRotation();
       boolean hasWrites = disk.hasWrites();
       CommitSocket socket = CommitSocket.open(directory.of(live));
-      OpenImage opened = new OpenImage(library, live, lock, use, disk, socket);
+      LiveJournals stored = library.liveRecords().journals();
+      Journal journal =
+          stored == null || live.home() == null || live.home().isLocal()
+              ? null
+              : new Journal(
+                  stored, live, disk, library.liveRecords().storeKeys(), journaled, journals);
+
+      OpenImage opened = new OpenImage(library, live, lock, use, disk, journal, socket);
+      opened.setTemporary(directory.isTemporary(live));
       opened.hasOldWrites = hasWrites;
       opened.lease.advertise(disk.epoch());
       socket.serve(opened, groups);
@@ -139,6 +162,22 @@ final class OpenImage {
 
   LayeredDisk disk() {
     return disk;
+  }
+
+  /** Null unless it has a cluster's durability. */
+  @Nullable Journal journal() {
+    return journal;
+  }
+
+  /** A temporary live image needs no journal. */
+  void setTemporary(boolean isTemporary) {
+    if (journal != null) {
+      journal.setTemporary(isTemporary);
+    }
+  }
+
+  boolean isCommitting() {
+    return committing.availablePermits() == 0;
   }
 
   /** The record as of the last commit. */
@@ -225,7 +264,7 @@ final class OpenImage {
           lease;
           use;
           Closeable _ = this::report;
-          disk) {
+          Closeable _ = this::closeDisk) {
         try {
           lock.withdraw();
         } finally {
@@ -234,6 +273,22 @@ final class OpenImage {
       } finally {
         isClosed = true;
       }
+    }
+  }
+
+  private void closeDisk() throws IOException {
+    if (journal == null) {
+      disk.close();
+      return;
+    }
+    Journals.Position position;
+    try (disk) {
+      journal.drain();
+    } finally {
+      position = journal.close();
+    }
+    if (position != null) {
+      new JournalMark(new LiveDirectory(library.directory()), live.id()).write(position);
     }
   }
 
@@ -280,6 +335,9 @@ final class OpenImage {
     disk.rebase(base, committed);
     hasOldWrites = hasOldWrites && disk.hasWrites();
     report();
+    if (journal != null) {
+      journal.trim(updated.firstLayer());
+    }
   }
 
   /** Rebases onto a version of the layers before {@code nextLayer}, unless already done. */

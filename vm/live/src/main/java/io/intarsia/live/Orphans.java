@@ -61,7 +61,8 @@ record Orphans(LibraryServices library, LiveDirectory directory) {
         null,
         new LiveWrites(null, null, true),
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static long size(LiveRecord live, Path layers) {

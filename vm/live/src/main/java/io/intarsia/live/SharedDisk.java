@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.live.journal.Journal;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,17 +71,40 @@ final class SharedDisk implements WritableDisk {
     if (image.live().home() != null) { // only a commit to a cluster frees space on this host
       allowance.take(source.remaining());
     }
-    disk().write(offset, source);
+    LayeredDisk disk = disk();
+    Journal journal = image.journal();
+    if (journal == null) {
+      disk.write(offset, source);
+    } else {
+      journal.change(offset, source.remaining(), false, () -> disk.write(offset, source));
+    }
   }
 
   @Override
   public void zero(long offset, long length) throws IOException {
-    disk().zero(offset, length);
+    LayeredDisk disk = disk();
+    Journal journal = image.journal();
+    if (journal == null) {
+      disk.zero(offset, length);
+    } else {
+      journal.change(offset, length, true, () -> disk.zero(offset, length));
+    }
   }
 
   @Override
   public void flush() throws IOException {
-    disk().flush();
+    LayeredDisk disk = disk();
+    Journal journal = image.journal();
+    if (journal == null) {
+      disk.flush();
+    } else {
+      journal.flush();
+    }
+  }
+
+  /** See {@link OpenImage#setTemporary}. */
+  void setTemporary(boolean isTemporary) {
+    image.setTemporary(isTemporary);
   }
 
   /** Closing twice does nothing. */

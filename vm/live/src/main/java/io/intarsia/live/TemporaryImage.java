@@ -42,6 +42,7 @@ public final class TemporaryImage implements AutoCloseable {
     sync();
     directory.markPermanent(live);
     kept = true;
+    disk.setTemporary(false);
   }
 
   @Override

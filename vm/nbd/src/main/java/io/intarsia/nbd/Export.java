@@ -3,6 +3,8 @@ package io.intarsia.nbd;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.live.client.Requester;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -102,11 +104,22 @@ final class Export {
   /** Flushes, since a client need not have done so, and closes. */
   void close() {
     try (source) {
-      flush();
+      if (disk != null) {
+        run(() -> flushUnattended(disk));
+      }
     } catch (RequestException e) {
       // already logged
     } catch (IOException e) {
       log.accept(name + ": " + e.getMessage());
+    }
+  }
+
+  /** No client needs the answer, so this does not wait out an outage of a cluster. */
+  private static void flushUnattended(WritableDisk disk) throws IOException {
+    try {
+      Requester.run(() -> true, disk::flush);
+    } catch (Requester.GoneException e) {
+      DebugLog.ignored("the last writes are only on this host so far", e);
     }
   }
 

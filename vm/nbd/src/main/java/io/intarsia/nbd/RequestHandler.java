@@ -69,17 +69,23 @@ final class RequestHandler {
     replies.done(request);
   }
 
-  /** Executes any request other than a write. */
+  void flush(Request request) throws IOException {
+    try {
+      export.flush();
+      replies.done(request);
+    } catch (RequestException e) {
+      replies.failed(request, e);
+    }
+  }
+
+  /** Executes any request other than a write or a flush. */
   void execute(Request request, ByteBuffer buffer) throws IOException {
     try {
       switch (request.command()) {
         case Protocol.CMD_READ -> read(request, buffer);
         case Protocol.CMD_BLOCK_STATUS -> status(request, buffer);
         case Protocol.CMD_CACHE -> cache(request, buffer);
-        case Protocol.CMD_FLUSH -> {
-          export.flush();
-          replies.done(request);
-        }
+
         case Protocol.CMD_WRITE_ZEROES -> {
           zero(request, buffer);
           completeWrite(request);

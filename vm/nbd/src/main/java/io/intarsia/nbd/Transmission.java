@@ -1,7 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.DiskCopy;
-import io.intarsia.live.move.Requester;
+import io.intarsia.live.client.Requester;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -161,6 +161,10 @@ final class Transmission {
     DiskCopy copy = copied.copyOf(request);
     boolean isRead = request.command() == Protocol.CMD_READ;
     long offered = offerLeadership(request, !isRead || wasSlow);
+    if (request.command() == Protocol.CMD_FLUSH) {
+      handler.flush(request); // without a buffer, since it may wait out an outage
+      return offered;
+    }
     ByteBuffer buffer = buffers.take();
     try {
       long started = System.nanoTime();
@@ -238,6 +242,8 @@ final class Transmission {
       }
     }
     wasSlow = System.nanoTime() - started > SLOW_NANOS;
+    held.forEach(buffers::release); // a flush may wait out an outage
+    held.clear();
     handler.written(request, failure);
     return offered;
   }

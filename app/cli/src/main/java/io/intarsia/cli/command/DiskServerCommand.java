@@ -15,6 +15,7 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.AutoCommits;
+import io.intarsia.live.JournalWatch;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveWatch;
 import io.intarsia.live.move.MoveTiming;
@@ -160,6 +161,9 @@ public abstract class DiskServerCommand extends LibraryCommand {
         LiveImages live = new LiveImages(library);
         NodeDisks disks = nodeDisks(library, live, clients);
         AutoCommits commits = autoCommits(library, live, disks)) {
+      if (!readOnly.get()) {
+        JournalWatch.serve(live, program::note);
+      }
       beforeStop =
           () -> {
             if (disks != null) {

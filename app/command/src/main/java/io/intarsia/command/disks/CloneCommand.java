@@ -34,6 +34,14 @@ public class CloneCommand extends LibraryCommand {
   protected final Argument<String> disk =
       diskOption("The disk to clone if the version has several: " + ChosenDisk.FORMS + ".");
 
+  protected final Argument<String> durability =
+      option(
+          "--durability",
+          "cluster|local",
+          text -> text,
+          "In a cluster, where a write is once it has been flushed. 'local' is faster, but the loss of the host"
+              + " costs the writes since the last commit. Default: cluster.");
+
   public CloneCommand(Intarsia program) {
     super(
         program,
@@ -60,6 +68,9 @@ public class CloneCommand extends LibraryCommand {
         "specify the version and the new live image, as in 'clone debian vm1'");
     refuseIf(empty.get() && size.isAbsent(), "--empty requires --size");
     refuseIf(empty.get() && !disk.isAbsent(), "--disk cannot be used with --empty");
+    refuseIf(
+        !durability.isAbsent() && !durability.get().matches("cluster|local"),
+        "--durability must be cluster or local");
     checkName(name());
     if (!empty.get()) {
       ImageReference.parse(image.get());
@@ -77,11 +88,20 @@ public class CloneCommand extends LibraryCommand {
 
   protected LiveImage create(LibraryServices library) throws IOException {
     try (LiveService images = LiveService.of(library)) {
-      if (empty.get()) {
+      ChosenDisk chosen =
+          empty.get()
+              ? null
+              : ChosenDisk.of(library, ImageReference.parse(image.get()), disk.orNull());
+      if (!durability.isAbsent()) {
+        images.createInCluster(
+            name(),
+            chosen == null ? null : chosen.image(),
+            chosen == null ? null : chosen.number(),
+            size.orNull(),
+            durability.get().equals("local"));
+      } else if (chosen == null) {
         images.createEmpty(name(), size.get());
       } else {
-        ChosenDisk chosen =
-            ChosenDisk.of(library, ImageReference.parse(image.get()), disk.orNull());
         images.create(name(), chosen.image(), chosen.number(), size.orNull());
       }
       return images.find(name());

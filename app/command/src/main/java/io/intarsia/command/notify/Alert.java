@@ -39,6 +39,9 @@ public record Alert(
     DISK("The disk is running out of space", "The disk is running out of space"),
     NODE("1 node or server is not responding", "%s nodes or servers are not responding"),
     COMMIT("1 node has an overdue commit", "%s nodes have overdue commits"),
+    JOURNAL(
+        "1 live image has a problem with its journal",
+        "%s live images have problems with their journals"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
     PATCH("1 image could not be patched", "%s images could not be patched"),
     SCAN("A scan has findings", "%s scans have findings"),

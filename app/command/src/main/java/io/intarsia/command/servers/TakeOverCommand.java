@@ -28,7 +28,7 @@ public final class TakeOverCommand extends LibraryCommand {
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Leave uncommitted changes behind, although the other host could still commit them.");
+          "Leave unflushed writes behind, although the other host could still commit them. If the journal is damaged, resume from the last commit.");
 
   public TakeOverCommand(Intarsia program) {
     super(
@@ -36,8 +36,9 @@ public final class TakeOverCommand extends LibraryCommand {
         "Move a live image to this host from another host in the cluster.",
         "All disks of a VM move together, whichever of them you name.",
         "If the other host's node is running, it first commits the live image, and nothing is lost.",
-        "If that host has failed, the live image resumes from its last commit. The command says how old that is, and"
-            + " names a newer backup of the VM if there is one. Uncommitted changes stay on the other host, in a"
+        "If that host has failed, the live image resumes with all of its flushed writes. Without a journal, as with local"
+            + " durability, it resumes from its last commit; the command says how old that is, and"
+            + " names a newer backup of the VM if there is one. Uncommitted changes also stay on the other host, in a"
             + " renamed live image: for example, vm1 on host2 becomes vm1-host2.");
     examples("intarsia --store cluster.toml takeover vm1");
   }
@@ -61,16 +62,27 @@ public final class TakeOverCommand extends LibraryCommand {
         }
         throw e;
       }
-      reportMoves(old, mayLeaveWrites, before, images.list());
+      List<LiveImage> after = images.list();
       LiveImage taken = images.find(live.get());
+      boolean isReplayed = mayLeaveWrites && isReplayed(old, before, after);
+      reportMoves(old, mayLeaveWrites, before, after);
       Instant state = mayLeaveWrites ? stateTime(library, taken) : null;
       print(
           taken,
           Objects.equals(old.host(), taken.host()),
+          isReplayed,
           state == null ? null : NewerBackup.age(state),
-          mayLeaveWrites && old.mayHaveWrites() ? nameBackup(library, taken, state) : null);
+          mayLeaveWrites && !isReplayed && old.mayHaveWrites()
+              ? nameBackup(library, taken, state)
+              : null);
     }
     return ExitStatus.DONE;
+  }
+
+  /** A replay deletes the journal. One that was skipped stays with the live image left behind. */
+  private static boolean isReplayed(LiveImage old, List<LiveImage> before, List<LiveImage> after) {
+    LiveImage kept = LeftBehind.find(old, before, after);
+    return old.journalBytes() != null && kept != null && kept.journalBytes() == null;
   }
 
   /** Names the disks that have come along, and says what each has left on the other host. */
@@ -81,8 +93,15 @@ public final class TakeOverCommand extends LibraryCommand {
       if (isOther) {
         program.note("'%s' belongs to the same VM, and is here too".formatted(disk.name()));
       }
-      if ((isOther || disk.name().equals(old.name()))
-          && (mayLeaveWrites || !disk.mayHaveWrites())) {
+      if (!isOther && !disk.name().equals(old.name())) {
+        continue;
+      }
+      LiveImage kept = LeftBehind.find(disk, before, after);
+      if (kept != null && mayLeaveWrites && isReplayed(disk, before, after)) {
+        program.hint(
+            "'%s' on host %s has no other flushed writes; you can discard it"
+                .formatted(kept.name(), kept.host()));
+      } else if (mayLeaveWrites || !disk.mayHaveWrites()) {
         LeftBehind.report(program, disk.name(), before, after);
       }
     }
@@ -118,17 +137,23 @@ public final class TakeOverCommand extends LibraryCommand {
   }
 
   private void print(
-      LiveImage taken, boolean wasHere, @Nullable Duration age, @Nullable NewerBackup backup)
+      LiveImage taken,
+      boolean wasHere,
+      boolean isReplayed,
+      @Nullable Duration age,
+      @Nullable NewerBackup backup)
       throws IOException {
     String state = taken.committedAt() != null ? "its last automatic commit" : taken.base();
+    String resumed =
+        (state == null ? "" : ", resuming from " + state)
+            + (age == null ? "" : ", which is " + Durations.age(age) + " old");
     printReport(
         json -> json(json, taken, age, backup),
         text ->
             text.line(
                 taken.name()
                     + (wasHere ? ": ready on this host" : ": moved to this host")
-                    + (state == null ? "" : ", resuming from " + state)
-                    + (age == null ? "" : ", which is " + Durations.age(age) + " old")));
+                    + (isReplayed ? ", with its flushed writes" : resumed)));
   }
 
   private static void json(

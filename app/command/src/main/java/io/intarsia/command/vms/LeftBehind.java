@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes what a takeover or a discard has left on another host. */
 public final class LeftBehind {
@@ -22,16 +23,8 @@ public final class LeftBehind {
     if (old == null || old.host() == null) {
       return;
     }
-    Set<String> names = before.stream().map(LiveImage::name).collect(Collectors.toSet());
-    String kept =
-        after.stream()
-            .filter(image ->
-                Objects.equals(image.host(), old.host())
-                    && Objects.equals(image.base(), old.base()))
-            .map(LiveImage::name)
-            .filter(each -> !names.contains(each))
-            .min(Comparator.comparing(each -> !each.startsWith(name + "-")))
-            .orElse(null);
+    LiveImage left = find(old, before, after);
+    String kept = left == null ? null : left.name();
     if (kept != null && old.mayHaveWrites()) {
       program.note(
           "%s as the live image '%s'; commit or discard it there".formatted(writes(old), kept));
@@ -47,6 +40,18 @@ public final class LeftBehind {
                   ? ""
                   : "; they can be committed as long as the store has " + old.base()));
     }
+  }
+
+  /** The live image under which the other host keeps the overlay; null if there is none. */
+  public static @Nullable LiveImage find(
+      LiveImage old, List<LiveImage> before, List<LiveImage> after) {
+    Set<String> names = before.stream().map(LiveImage::name).collect(Collectors.toSet());
+    return after.stream()
+        .filter(image ->
+            Objects.equals(image.host(), old.host()) && Objects.equals(image.base(), old.base()))
+        .filter(image -> !names.contains(image.name()))
+        .min(Comparator.comparing(image -> !image.name().startsWith(old.name() + "-")))
+        .orElse(null);
   }
 
   private static String writes(LiveImage image) {

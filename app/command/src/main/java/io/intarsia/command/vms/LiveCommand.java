@@ -10,6 +10,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.live.LiveDurability;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import io.intarsia.live.LiveVm;
@@ -61,6 +62,14 @@ public final class LiveCommand extends LibraryCommand {
       columns.right(
           "COMMITTED",
           image -> image.commitAge() != null ? Durations.age(image.commitAge()) + " ago" : null);
+    }
+    if (images.stream().anyMatch(image -> image.durability() != null)) {
+      columns
+          .left(
+              "DURABILITY", image -> image.durability() != null ? image.durability().kind() : null)
+          .right(
+              "JOURNAL",
+              image -> image.journalBytes() != null ? Sizes.text(image.journalBytes()) : null);
     }
     columns.left("STATE", LiveCommand::state);
     if (images.stream().anyMatch(image -> vm(image).memoryBytes() > 0)) {
@@ -117,6 +126,7 @@ public final class LiveCommand extends LibraryCommand {
   public static JsonOutput keys(JsonOutput json, LiveImage image) {
     LiveVm vm = vm(image);
     LiveWrites writes = image.writes();
+    LiveDurability durability = image.durability();
     return json.put("live", image.name())
         .put("base", image.base())
         .put("virtualBytes", image.virtualBytes())
@@ -128,6 +138,9 @@ public final class LiveCommand extends LibraryCommand {
             image.committedAt() == null
                 ? null
                 : image.committedAt().truncatedTo(ChronoUnit.SECONDS).toString())
+        .put("durability", durability == null ? null : durability.kind())
+        .putOptional("journalBytes", image.journalBytes())
+        .putOptional("flushWaitSeconds", durability == null ? null : durability.flushWaitSeconds())
         .put("orphaned", image.isOrphaned())
         .put("usedBy", image.usedBy())
         .put("host", image.host())

@@ -131,6 +131,8 @@ public final class Dispatch {
       case LIVE_FIND -> result = live().find(arg());
       case LIVE_CREATE -> live().create(arg(), arg(), arg(), arg());
       case LIVE_CREATE_EMPTY -> live().createEmpty(arg(), longArg());
+      case LIVE_CREATE_IN_CLUSTER ->
+          live().createInCluster(arg(), arg(), arg(), arg(), booleanArg());
       case LIVE_COMMIT -> result = live().commit(arg(), arg(), arg());
       case LIVE_RESIZE -> live().resize(arg(), longArg());
       case LIVE_TAKE_OVER -> live().takeOver(arg());

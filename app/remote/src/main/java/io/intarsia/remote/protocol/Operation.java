@@ -91,6 +91,7 @@ public enum Operation {
   LIVE_FIND(LiveService.class),
   LIVE_CREATE(LiveService.class),
   LIVE_CREATE_EMPTY(LiveService.class),
+  LIVE_CREATE_IN_CLUSTER(LiveService.class),
   LIVE_COMMIT(LiveService.class),
   LIVE_RESIZE(LiveService.class),
   LIVE_TAKE_OVER(LiveService.class),

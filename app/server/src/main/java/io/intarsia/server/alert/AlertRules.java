@@ -19,6 +19,8 @@ import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.live.LiveDurability;
+import io.intarsia.live.LiveState;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.Job;
 import io.intarsia.server.job.Scheduler;
@@ -35,6 +37,12 @@ import java.util.Set;
 public final class AlertRules {
   /** A node that has been stopped for less time may be restarting. */
   private static final Duration RESTART_TIME = Duration.ofSeconds(30);
+
+  /** Longer than a failover of the database should take. */
+  private static final Duration LONG_FLUSH = Duration.ofSeconds(10);
+
+  /** Four times the size at which a commit begins. */
+  private static final long LARGE_JOURNAL_BYTES = 1L << 30;
 
   private AlertRules() {}
 
@@ -180,6 +188,41 @@ public final class AlertRules {
                 List.of("nodes"),
                 "intarsia live"))
         .toList();
+  }
+
+  static List<Alert> journals(List<LiveState> states) {
+    List<Alert> alerts = new ArrayList<>();
+    for (LiveState state : states) {
+      LiveDurability durability = state.image().durability();
+      Long bytes = state.image().journalBytes();
+      if (durability != null && durability.flushWaitSeconds() >= LONG_FLUSH.toSeconds()) {
+        alerts.add(
+            journal(
+                state,
+                "wait",
+                "had to wait %d seconds for a flush. Its host's log has the cause."
+                    .formatted(durability.flushWaitSeconds())));
+      }
+      if (bytes != null && bytes > LARGE_JOURNAL_BYTES) {
+        alerts.add(
+            journal(
+                state,
+                "size",
+                "has a journal of %s, because its commits fail or are too slow."
+                    .formatted(SizeText.of(bytes))));
+      }
+    }
+    return alerts;
+  }
+
+  private static Alert journal(LiveState state, String cause, String text) {
+    return new Alert(
+        Kind.JOURNAL,
+        state.record().id() + " " + cause,
+        state.image().name(),
+        text,
+        List.of("live"),
+        "intarsia live");
   }
 
   static List<Alert> nodes(List<StoreNode> nodes) {

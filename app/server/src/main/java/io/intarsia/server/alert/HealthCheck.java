@@ -14,6 +14,7 @@ import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.library.workspace.Threads;
+import io.intarsia.live.LiveStates;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
 import java.time.Instant;
@@ -92,6 +93,14 @@ public record HealthCheck(
             Kind.COMMIT,
             "The state of automatic commits",
             () -> AlertRules.commits(library.hosts().nodes()));
+        results.check(
+            Kind.JOURNAL,
+            "The state of the journals",
+            () ->
+                library.liveRecords().journals() == null
+                    ? List.of()
+                    : AlertRules.journals(
+                        new LiveStates(library).of(library.liveRecords().list())));
         if (jobs != null) {
           results.check(Kind.JOB, "The list of jobs", () -> AlertRules.jobs(jobs.list(user)));
         }

@@ -123,7 +123,20 @@ final class NodeMetrics implements MultiCollector {
             "intarsia_live_uncommitted_age_seconds",
             "Age of a live image's oldest uncommitted write",
             images,
-            image -> age(image.knownBytes(), image.writtenAge())));
+            image -> age(image.knownBytes(), image.writtenAge())),
+        gauge(
+            "intarsia_live_journal_bytes",
+            "Size of a live image's journal",
+            images,
+            image -> bytes(image.journalBytes())),
+        gauge(
+            "intarsia_live_flush_wait_seconds",
+            "Longest wait of a flush for the journal in the last five minutes",
+            images,
+            image ->
+                image.durability() == null
+                    ? Double.NaN
+                    : (double) image.durability().flushWaitSeconds()));
   }
 
   private static double completeness(StoreNode node) {

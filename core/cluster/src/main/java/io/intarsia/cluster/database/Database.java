@@ -60,10 +60,10 @@ public final class Database implements AutoCloseable {
   private volatile boolean isUp;
   private volatile long upSinceNanos = System.nanoTime();
 
-  private Database(HikariDataSource pool, Credentials<Login> logins, Outages.Policy policy) {
+  private Database(HikariDataSource pool, Credentials<Login> logins, Outages outages) {
     this.pool = pool;
     this.logins = logins;
-    this.outages = new Outages("the database", MAX_PAUSE, policy);
+    this.outages = outages;
   }
 
   public record Login(String user, String password) {}
@@ -95,7 +95,15 @@ public final class Database implements AutoCloseable {
     config.addDataSourceProperty("tcpKeepAlive", "true");
     // poolers such as PgBouncer may run the next transaction on another connection
     config.addDataSourceProperty("prepareThreshold", "0");
-    return new Database(new HikariDataSource(config), logins, policy);
+    return new Database(
+        new HikariDataSource(config), logins, new Outages("the database", MAX_PAUSE, policy));
+  }
+
+  /** The same database through other connections. Closing either ends the waits of both. */
+  Database withOwnPool() {
+    HikariConfig config = new HikariConfig();
+    pool.copyStateTo(config);
+    return new Database(new HikariDataSource(config), logins, outages);
   }
 
   /** Creates missing tables and columns. */

@@ -5,6 +5,7 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.session.Coordination;
+import io.intarsia.store.session.Journals;
 import io.intarsia.store.session.NodeCalls;
 import io.intarsia.store.session.OverlayReports;
 import io.intarsia.store.session.StoreHost;
@@ -37,6 +38,7 @@ public final class HostLeases implements StoreHost, OverlayReports {
   private final HostIdentity host;
   private final HostRows rows;
   private final NodeCalls calls;
+  private final Journals journals;
   private final Consumer<String> warnings;
 
   /** Maps each path to the ID of this use, since another process may use the path next. */
@@ -53,7 +55,12 @@ public final class HostLeases implements StoreHost, OverlayReports {
   private volatile boolean keepsUses;
 
   public HostLeases(
-      Database database, HostIdentity host, NodeCalls calls, Consumer<String> warnings) {
+      Database database,
+      HostIdentity host,
+      NodeCalls calls,
+      Journals journals,
+      Consumer<String> warnings) {
+    this.journals = journals;
     this.calls = calls;
     this.database = database;
     this.renewal = new Renewal(database);
@@ -174,6 +181,11 @@ public final class HostLeases implements StoreHost, OverlayReports {
   @Override
   public NodeCalls calls() {
     return calls;
+  }
+
+  @Override
+  public Journals journals() {
+    return journals;
   }
 
   @Override

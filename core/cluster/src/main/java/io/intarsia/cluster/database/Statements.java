@@ -39,7 +39,7 @@ final class Statements {
     }
   }
 
-  private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
+  static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
       statement.setObject(i + 1, parameters[i]);
     }

@@ -126,6 +126,7 @@ public record Timelines(Database database) {
           "update intarsia_log set origin = intarsia_current_origin() where origin <> intarsia_current_origin()";
       if (Statements.update(connection, noteOrigin) == 1) {
         endLeases(connection);
+        dropJournals(connection);
       }
       return true;
     });
@@ -150,6 +151,13 @@ public record Timelines(Database database) {
         "insert into intarsia_lock (name, token) select unnest(?), timeline * 1000 from"
             + " intarsia_log on conflict (name) do update set token = excluded.token, holder = null",
         (Object) Stream.of(Coordination.Lock.values()).map(Enum::name).toArray(String[]::new));
+  }
+
+  /** Restored journals lack flushed writes, and may name deleted objects. Their hosts redo them. */
+  private static void dropJournals(Connection connection) throws SQLException {
+    if (isTrue(connection, "select to_regclass('intarsia_journal') is not null")) {
+      Statements.update(connection, "truncate intarsia_journal, intarsia_journal_entry");
+    }
   }
 
   /** Applies rows in batches. */

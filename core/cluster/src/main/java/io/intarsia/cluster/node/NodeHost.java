@@ -3,6 +3,7 @@ package io.intarsia.cluster.node;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.cluster.database.HostLeases;
 import io.intarsia.store.session.Coordination;
+import io.intarsia.store.session.Journals;
 import io.intarsia.store.session.NodeCalls;
 import io.intarsia.store.session.OverlayReports;
 import io.intarsia.store.session.StoreHost;
@@ -50,6 +51,11 @@ record NodeHost(HostLeases host, Reachability reachability, NodeCalls calls)
   @Override
   public boolean isConnected() {
     return !reachability.isDown();
+  }
+
+  @Override
+  public Journals journals() {
+    return host.journals();
   }
 
   @Override

@@ -135,8 +135,7 @@ final class Reachability {
 
   private static ClusterException unwritable(@Nullable ClusterException cause) {
     return new ClusterException(
-        "the cluster database is not responding, so nothing can be stored now; running VMs"
-            + " are not affected",
+        "the cluster database is not responding, so nothing can be stored now; running VMs can read, but their flushes wait",
         cause);
   }
 }

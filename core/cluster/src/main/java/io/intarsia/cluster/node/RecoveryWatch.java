@@ -30,7 +30,7 @@ final class RecoveryWatch {
       reachability.markDown(e);
       if (!isWaiting) {
         isWaiting = true;
-        warnings.accept(e.getMessage() + "; running VMs are not affected");
+        warnings.accept(e.getMessage() + "; running VMs can read, but their flushes wait");
         Task.attempt(() -> parts.recovery().readIfAhead(mirror::add));
       }
       throw e;

@@ -93,3 +93,57 @@ alter table intarsia_node add column if not exists commit_delay bigint;
 -- The newest record format that a node or server reads. It is void once an older release has renewed 'until' alone.
 alter table intarsia_node add column if not exists record_version integer;
 alter table intarsia_node add column if not exists record_version_until timestamptz;
+-- The journals of live images, specified in docs/internals/formats/journal.md.
+create table if not exists intarsia_journal (
+  live bigint primary key,
+  writer bigint not null default 0,
+  timeline bigint not null default 0,
+  fenced boolean not null default false,
+  first_entry bigint not null default 0,
+  end_entry bigint not null default 0,
+  next_entry bigint not null default 1,
+  disk_bytes bigint not null default 0,
+  bytes bigint not null default 0,
+  at timestamptz not null default now(),
+  waited bigint not null default 0,
+  waited_at timestamptz not null default now()
+) with (fillfactor = 10);
+create table if not exists intarsia_journal_entry (
+  live bigint not null,
+  number bigint not null,
+  layer integer not null,
+  size integer not null,
+  bytes bytea not null,
+  object text not null,
+  primary key (live, number)
+);
+-- Entries are already compressed.
+alter table intarsia_journal_entry alter column bytes set storage external;
+-- The server keeps the plans of a function, whereas a pooler would lose a prepared statement.
+-- A repeated call updates the head again, so that it too waits for a synchronous standby.
+-- The lock timeout keeps repeated calls from piling up behind one that waits for that standby.
+create or replace function intarsia_append(
+  a_live bigint, a_writer bigint, a_number bigint, a_layer integer, a_size integer,
+  a_bytes bytea, a_object text, a_first bigint, a_disk_bytes bigint
+) returns boolean language plpgsql set search_path from current set lock_timeout = '2s' as $$
+begin
+  if current_setting('synchronous_commit') in ('off', 'local') then
+    perform set_config('synchronous_commit', 'on', true);
+  end if;
+  perform intarsia_checked();
+  update intarsia_journal set
+    next_entry = a_number + 1,
+    bytes = bytes + case when next_entry = a_number then a_size else 0 end,
+    first_entry = case when a_first > 0 then a_first else first_entry end,
+    end_entry = case when a_first > 0 then a_number + 1 else end_entry end,
+    at = case when a_first > 0 then now() else at end,
+    disk_bytes = a_disk_bytes
+  where live = a_live and writer = a_writer and not fenced and next_entry - a_number in (0, 1)
+    and timeline = (select timeline from intarsia_log);
+  if not found then
+    return false;
+  end if;
+  insert into intarsia_journal_entry values (a_live, a_number, a_layer, a_size, a_bytes, a_object)
+    on conflict do nothing;
+  return true;
+end $$;

@@ -142,7 +142,7 @@ class NodeTest {
             assertThrows(
                 ClusterException.class,
                 () -> library.checkIn(CheckInRequest.of(file, "other"), Progress.none()));
-        assertTrue(String.valueOf(refused.getMessage()).contains("running VMs are not affected"));
+        assertTrue(String.valueOf(refused.getMessage()).contains("running VMs can read"));
       }
     } finally {
       nodes.forEach(Node::close);

@@ -1,5 +1,6 @@
 package io.intarsia.library.live;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
@@ -29,8 +30,7 @@ record AutomaticCommit(Workspace workspace, List<CutDisk> disks, long cutNanos) 
 
   /** Returns the updated live images, in the order of the disks. */
   List<LiveRecord> run() throws IOException {
-    workspace.requireWritable();
-    Quarantine.storing(workspace, quarantine -> workspace.storing(_ -> store(quarantine)));
+    runAfter(_ -> List.of());
     return workspace.read(catalog -> {
       LiveList list = new LiveList(workspace, catalog);
       List<LiveRecord> updated = new ArrayList<>();
@@ -50,7 +50,16 @@ record AutomaticCommit(Workspace workspace, List<CutDisk> disks, long cutNanos) 
     });
   }
 
-  private List<VersionRecord> store(Quarantine quarantine) throws IOException {
+  /** Writes the records of a takeover first, and commits to the live images that it creates. */
+  List<VersionRecord> runAfter(IoFunction<Catalog, List<VersionRecord>> takeover)
+      throws IOException {
+    workspace.requireWritable();
+    return Quarantine.storing(
+        workspace, quarantine -> workspace.storing(_ -> store(quarantine, takeover)));
+  }
+
+  private List<VersionRecord> store(
+      Quarantine quarantine, IoFunction<Catalog, List<VersionRecord>> takeover) throws IOException {
     try (Inserter inserter = workspace.store().inserter()) {
       List<Fingerprint> manifests = new ArrayList<>();
       for (CutDisk disk : disks) {
@@ -70,6 +79,7 @@ record AutomaticCommit(Workspace workspace, List<CutDisk> disks, long cutNanos) 
             long ageNanos = System.nanoTime() - cutNanos;
             Instant now = workspace.now();
             AutomaticRecords records = new AutomaticRecords(workspace, catalog, now);
+            records.beginWith(takeover.apply(catalog));
             for (int i = 0; i < disks.size(); i++) {
               CutDisk disk = disks.get(i);
               var version =

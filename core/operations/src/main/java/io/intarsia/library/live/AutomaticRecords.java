@@ -34,6 +34,9 @@ final class AutomaticRecords {
   /** How many live images each version backs, once the records are applied. */
   private final Map<VersionId, Integer> users = new HashMap<>();
 
+  /** The new ids of the live images that the first records take over, by their old ones. */
+  private final Map<Long, Long> successors = new HashMap<>();
+
   private int added;
 
   AutomaticRecords(Workspace workspace, Catalog catalog, Instant now) throws IOException {
@@ -44,6 +47,22 @@ final class AutomaticRecords {
     for (LiveEntry live : catalog.liveImages()) {
       LiveBase base = live.base();
       if (base != null) {
+        users.merge(base.version(), 1, Integer::sum);
+      }
+    }
+  }
+
+  /** Starts with the records of a takeover, whose new live images then get the commits. */
+  void beginWith(List<VersionRecord> takeover) throws IOException {
+    for (VersionRecord record : takeover) {
+      records.add(record);
+      if (record.change() instanceof CatalogChange.LiveTakenOver taken) {
+        successors.put(taken.id(), catalog.lastRecord() + records.size());
+      }
+    }
+    for (LiveEntry live : successors.isEmpty() ? List.<LiveEntry>of() : catalog.liveImages()) {
+      LiveBase base = live.base();
+      if (base != null && successors.containsKey(live.id())) {
         users.merge(base.version(), 1, Integer::sum);
       }
     }
@@ -85,10 +104,13 @@ final class AutomaticRecords {
       }
     }
     records.add(VersionRecord.of(change, List.of(AutomaticVersion.note(cut))));
+    LiveBase next = new LiveBase(id, manifest.toBytes(), 0);
+    Long successor = successors.get(live.id());
     records.add(
         VersionRecord.of(
-            new CatalogChange.LiveRebased(
-                live.id(), new LiveBase(id, manifest.toBytes(), 0), nextLayer)));
+            successor == null
+                ? new CatalogChange.LiveRebased(live.id(), next, nextLayer)
+                : new CatalogChange.LiveRebased(successor, next, 0)));
     return id;
   }
 

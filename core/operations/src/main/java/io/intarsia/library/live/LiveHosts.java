@@ -61,9 +61,10 @@ final class LiveHosts {
     if (host == null) {
       return null;
     }
-    String name = firstName(creation);
+    LiveCreated first = first(creation);
+    String formerName = first == null || first.name().equals(live.name()) ? null : first.name();
     return new Home(
-        host.name(), state(live, host), live.name().equals(name) ? null : name, host.id());
+        host.name(), state(live, host), formerName, host.id(), first != null && first.isLocal());
   }
 
   CatalogChange change(long number) throws IOException {
@@ -75,13 +76,13 @@ final class LiveHosts {
     return VersionRecordCodec.decode(kept == null ? workspace.records().read(number) : kept);
   }
 
-  /** A live image's name before any takeover. */
-  private @Nullable String firstName(CatalogChange creation) throws IOException {
+  /** A live image as it was before any takeover. */
+  private @Nullable LiveCreated first(CatalogChange creation) throws IOException {
     CatalogChange first = creation;
     while (first instanceof LiveTakenOver taken) {
       first = change(taken.id());
     }
-    return first instanceof LiveCreated created ? created.name() : null;
+    return first instanceof LiveCreated created ? created : null;
   }
 
   private State state(LiveEntry live, LiveHost host) throws IOException {

@@ -55,8 +55,10 @@ public record LiveRecord(
    * @param host the host name
    * @param formerName see {@link LiveRecord#formerName}
    * @param id the host id, since names need not be unique; empty if unknown
+   * @param isLocal whether flushed writes need to reach only that host, and not the journal
    */
-  public record Home(String host, State state, @Nullable String formerName, String id) {}
+  public record Home(
+      String host, State state, @Nullable String formerName, String id, boolean isLocal) {}
 
   /**
    * A backing disk. Its data is kept even if its version is removed.

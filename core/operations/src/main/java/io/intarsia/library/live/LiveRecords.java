@@ -65,6 +65,23 @@ public interface LiveRecords {
   void createEmpty(String name, long virtualBytes, Preparation preparation) throws IOException;
 
   /**
+   * Like {@link #create}, or {@link #createEmpty} if there is no base, but chooses the durability.
+   *
+   * @param isLocal whether it has no journal
+   * @throws OlderNodesException if a node could not read the record
+   */
+  default void createInCluster(
+      String name,
+      @Nullable ImageReference base,
+      @Nullable Integer disk,
+      @Nullable Long virtualBytes,
+      boolean isLocal,
+      Preparation preparation)
+      throws IOException {
+    throw new LibraryException("only a cluster has a choice of durability");
+  }
+
+  /**
    * Changes the backing version of a live image to another single-disk version.
    *
    * @param firstLayer the first layer that is not included in that version
@@ -91,6 +108,7 @@ public interface LiveRecords {
    *
    * @throws io.intarsia.library.error.LibraryException if it is already on this host, is open on
    *     the other host, or was created empty and never committed
+   * @see LiveJournals#takeOver which also replays the journal
    */
   void takeOver(String name, Preparation preparation) throws IOException;
 
@@ -182,6 +200,11 @@ public interface LiveRecords {
 
   /** This host; null if the store is not shared between hosts. */
   default @Nullable StoreHost host() {
+    return null;
+  }
+
+  /** Null unless the store is a cluster. */
+  default @Nullable LiveJournals journals() {
     return null;
   }
 

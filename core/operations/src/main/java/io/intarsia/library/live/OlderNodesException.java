@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group or a size cannot be recorded yet, because running VMs would lose their store. */
+/**
+ * A group, a size or a durability cannot be recorded yet, because running VMs would lose their
+ * store.
+ */
 public final class OlderNodesException extends LibraryException {
   OlderNodesException(List<String> addresses) {
     super(

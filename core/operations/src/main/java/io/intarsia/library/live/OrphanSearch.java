@@ -55,7 +55,7 @@ final class OrphanSearch {
           name = wanted + "-" + i;
         }
         LiveRecord.Home home =
-            new LiveRecord.Home(here.name(), LiveRecord.State.HERE, live.name(), here.id());
+            new LiveRecord.Home(here.name(), LiveRecord.State.HERE, live.name(), here.id(), true);
         orphans.add(new OrphanedOverlay(directory, live.withName(name, home), key));
       }
     }

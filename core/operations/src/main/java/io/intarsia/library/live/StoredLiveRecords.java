@@ -26,15 +26,18 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.HostCache;
+import io.intarsia.store.RecordLog;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.ClusterException;
+import io.intarsia.store.session.Journals;
 import io.intarsia.store.session.StoreHost;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -100,16 +103,41 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
       @Nullable Long virtualBytes,
       Preparation preparation)
       throws IOException {
-    create(
-        name,
-        preparation,
-        (workspace, catalog) -> {
-          var found = VersionFinder.version(workspace, catalog, base);
-          return new InitialState(
-              cloneSize(workspace, found, disk, virtualBytes),
-              new LiveBase(
-                  found.version().id(), found.version().manifest(), disk == null ? 0 : disk));
-        });
+    create(name, false, preparation, initializer(base, disk, virtualBytes));
+  }
+
+  @Override
+  public void createInCluster(
+      String name,
+      @Nullable ImageReference base,
+      @Nullable Integer disk,
+      @Nullable Long virtualBytes,
+      boolean isLocal,
+      Preparation preparation)
+      throws IOException {
+    StoreHost host = host();
+    if (host == null) {
+      LiveRecords.super.createInCluster(name, base, disk, virtualBytes, isLocal, preparation);
+      return;
+    }
+    List<String> older = isLocal ? host.olderNodes(RecordLog.JOURNAL_VERSION) : List.of();
+    if (!older.isEmpty()) {
+      throw new OlderNodesException(older);
+    }
+    create(name, isLocal, preparation, initializer(base, disk, virtualBytes));
+  }
+
+  private static Initializer initializer(
+      @Nullable ImageReference base, @Nullable Integer disk, @Nullable Long virtualBytes) {
+    return (workspace, catalog) -> {
+      if (base == null) {
+        return new InitialState(Objects.requireNonNullElse(virtualBytes, 0L), null);
+      }
+      var found = VersionFinder.version(workspace, catalog, base);
+      return new InitialState(
+          cloneSize(workspace, found, disk, virtualBytes),
+          new LiveBase(found.version().id(), found.version().manifest(), disk == null ? 0 : disk));
+    };
   }
 
   /** Checks the arguments of {@link #create}, and returns the size of the live image. */
@@ -136,7 +164,7 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   @Override
   public void createEmpty(String name, long virtualBytes, Preparation preparation)
       throws IOException {
-    create(name, preparation, (workspace, catalog) -> new InitialState(virtualBytes, null));
+    create(name, false, preparation, initializer(null, null, virtualBytes));
   }
 
   private record InitialState(long virtualBytes, @Nullable LiveBase base) {}
@@ -146,7 +174,8 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
     InitialState of(Workspace workspace, Catalog catalog) throws IOException;
   }
 
-  private void create(String name, Preparation preparation, Initializer initializer)
+  private void create(
+      String name, boolean isLocal, Preparation preparation, Initializer initializer)
       throws IOException {
     ImageReference.checkName(name);
     change((workspace, catalog) -> {
@@ -162,7 +191,8 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
           initial.virtualBytes(),
           key,
           initial.base(),
-          LiveHosts.here(workspace));
+          LiveHosts.here(workspace),
+          isLocal);
     });
   }
 
@@ -194,7 +224,12 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
       List<MovedDisk> disks, @Nullable Move move, Preparation preparation, IoAction lastChance)
       throws IOException {
     append((workspace, catalog) -> {
-      List<VersionRecord> records = new TakeOver(workspace, catalog, move).of(disks, preparation);
+      List<VersionRecord> records =
+          new TakeOver(workspace, catalog, move).of(disks, false, preparation);
+      LiveJournals journals = journals();
+      if (journals != null) {
+        journals.stored().fence(disks.stream().map(disk -> disk.live().id()).toList());
+      }
       lastChance.run();
       return records;
     });
@@ -348,6 +383,17 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
       return new LiveDiscarded(live.id());
     });
     releaseAutomaticCommits();
+    LiveJournals journals = journals();
+    if (journals != null) {
+      journals.delete(live.id());
+    }
+  }
+
+  @Override
+  public @Nullable LiveJournals journals() {
+    StoreHost host = host();
+    Journals stored = host == null ? null : host.journals();
+    return host == null || stored == null ? null : new LiveJournals(workspaces, host, stored);
   }
 
   @Override

@@ -37,15 +37,12 @@ final class TakeOver {
     this.hosts = new LiveHosts(workspace, catalog);
   }
 
-  List<VersionRecord> of(List<MovedDisk> disks, Preparation preparation) throws IOException {
-    workspace.permissions().requireLiveImages();
-    List<LiveEntry> entries = new ArrayList<>();
-    for (MovedDisk disk : disks) {
-      entries.add(requireMovable(disk.live()));
-    }
-    requireWholeGroups(entries);
+  /** The records of kind 19 come first, in the order of the disks. */
+  List<VersionRecord> of(List<MovedDisk> disks, boolean hasJournal, Preparation preparation)
+      throws IOException {
+    List<LiveEntry> entries = requireMovable(disks.stream().map(MovedDisk::live).toList());
     // Beside a disk with a base, an empty one was still empty at the VM's last commit.
-    if (move == null && entries.stream().allMatch(live -> live.base() == null)) {
+    if (move == null && !hasJournal && entries.stream().allMatch(live -> live.base() == null)) {
       throw new LibraryException(
           "cannot take over the live image '%s': it was created empty and never committed, so all of its data is on host %s"
               .formatted(entries.getFirst().name(), hostName(entries.getFirst())));
@@ -64,6 +61,17 @@ final class TakeOver {
       records.add(VersionRecord.of(new LiveGrouped(ids)));
     }
     return records;
+  }
+
+  /** May also be called without the commit lock, to refuse early. */
+  List<LiveEntry> requireMovable(List<LiveRecord> disks) throws IOException {
+    workspace.permissions().requireLiveImages();
+    List<LiveEntry> entries = new ArrayList<>();
+    for (LiveRecord disk : disks) {
+      entries.add(requireMovable(disk));
+    }
+    requireWholeGroups(entries);
+    return entries;
   }
 
   private LiveEntry requireMovable(LiveRecord seen) throws IOException {

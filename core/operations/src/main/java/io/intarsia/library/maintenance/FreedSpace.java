@@ -1,5 +1,6 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreBackend;
 import io.intarsia.store.gc.GcPlan;
@@ -19,7 +20,9 @@ final class FreedSpace {
 
   GcResult after(StoreGcResult done) throws IOException {
     StoreBackend location = workspace.location();
+    IoAction trimming = JournalUpkeep.planTrimming(workspace);
     long orphanedBytes = location.collectObjects();
+    trimming.run();
     if (location.host() != null) {
       workspace.reopenStore(); // gc's own session also delays deletions
       location.coordination().sweep();

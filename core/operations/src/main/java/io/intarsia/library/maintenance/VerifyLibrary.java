@@ -1,6 +1,7 @@
 package io.intarsia.library.maintenance;
 
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
@@ -10,7 +11,9 @@ import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
@@ -26,11 +29,18 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
             checked,
             suspects,
             request.percent() < 100 && reference.confirms(workspace, firstRecord))
-        .with(
-            workspace.location().host() == null
-                ? DamagedLayers.find(workspace)
-                : OutdatedLiveImages.find(workspace),
-            workspace.location().checkObjects());
+        .with(damagedLiveImages(request), workspace.location().checkObjects());
+  }
+
+  private List<Damage> damagedLiveImages(VerifyRequest request) throws IOException {
+    if (workspace.location().host() == null) {
+      return DamagedLayers.find(workspace);
+    }
+    List<Damage> found = new ArrayList<>(OutdatedLiveImages.find(workspace));
+    if (request.percent() >= 100) {
+      found.addAll(JournalUpkeep.findDamage(workspace));
+    }
+    return found;
   }
 
   /** A result, with the packs in which it found damage. */

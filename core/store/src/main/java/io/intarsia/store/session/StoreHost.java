@@ -40,6 +40,11 @@ public interface StoreHost {
     return null;
   }
 
+  /** Null if writes cannot be journaled. */
+  default @Nullable Journals journals() {
+    return null;
+  }
+
   /** Reaches the nodes of the other hosts, and that of this one. */
   default NodeCalls calls() {
     return (_, _, _) -> {

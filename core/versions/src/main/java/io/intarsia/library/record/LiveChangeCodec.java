@@ -34,14 +34,16 @@ final class LiveChangeCodec {
     }
   }
 
-  static LiveCreated readCreated(BodyReader body, boolean hasHost) throws InvalidObjectException {
+  static LiveCreated readCreated(BodyReader body, boolean hasHost, boolean isLocal)
+      throws InvalidObjectException {
     String name = Texts.read(body);
     String owner = Texts.read(body);
     var time = VersionRecordCodec.readTime(body);
     long size = body.varint(Long.MAX_VALUE);
     @Nullable LiveBase base = body.u8() == 0 ? null : readBase(body);
     byte[] key = readKey(body);
-    return new LiveCreated(name, owner, time, size, key, base, hasHost ? readHost(body) : null);
+    return new LiveCreated(
+        name, owner, time, size, key, base, hasHost ? readHost(body) : null, isLocal);
   }
 
   static void write(BodyWriter body, LiveTakenOver taken) {

@@ -48,6 +48,9 @@ public final class VersionRecordCodec {
   /** First byte: a payload of an earlier format follows, with a state or the data of an attempt. */
   private static final int ATTEMPT_PREFIX = 34;
 
+  /** First byte: the record creates a live image with local durability. */
+  private static final int DURABILITY_PREFIX = 36;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -74,6 +77,7 @@ public final class VersionRecordCodec {
   private static final int LIVE_GROUPED = 31;
   private static final int LIVE_RESIZED = 32;
   private static final int ATTEMPT_RECORDED = 35;
+  private static final int LIVE_CREATED_LOCAL = 37;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -95,6 +99,8 @@ public final class VersionRecordCodec {
     }
     if (entry.keepsFile()) {
       body.u8(KEPT_FILE_PREFIX);
+    } else if (entry.change() instanceof CatalogChange.LiveCreated created && created.isLocal()) {
+      body.u8(DURABILITY_PREFIX);
     } else if (namesHost(entry.change())) {
       body.u8(HOST_PREFIX);
     } else if (entry.change() instanceof CatalogChange.VersionUndeleted) {
@@ -161,6 +167,8 @@ public final class VersionRecordCodec {
           DetailChangeCodec.write(body.u8(LOCKED_BY), locked.imageId(), lock);
         }
       }
+      case CatalogChange.LiveCreated created when created.isLocal() ->
+          LiveChangeCodec.write(body.u8(LIVE_CREATED_LOCAL), created);
       case CatalogChange.LiveCreated created ->
           LiveChangeCodec.write(
               body.u8(created.host() == null ? LIVE_CREATED : LIVE_CREATED_ON_HOST), created);
@@ -209,6 +217,9 @@ public final class VersionRecordCodec {
     int first = payload.length == 0 ? ADDED : payload[0];
     if (first == ATTEMPT_PREFIX) {
       return RecordLog.ATTEMPT_VERSION;
+    }
+    if (first == DURABILITY_PREFIX) {
+      return RecordLog.JOURNAL_VERSION;
     }
     if (first == TRUST_PREFIX) {
       return RecordLog.TRUST_VERSION;
@@ -260,7 +271,8 @@ public final class VersionRecordCodec {
               || prefix == PROTECTION_PREFIX
               || prefix == LOSS_PREFIX
               || prefix == STATUS_PREFIX
-              || prefix == GROUP_PREFIX;
+              || prefix == GROUP_PREFIX
+              || prefix == DURABILITY_PREFIX;
       int first = hasPrefix ? body.u8() : prefix;
       RecordAuthor author =
           first == AUTHORED ? new RecordAuthor(Texts.read(body), readTime(body)) : null;
@@ -293,8 +305,9 @@ public final class VersionRecordCodec {
                 new CatalogChange.StatusChanged(StatusChangeCodec.readStatuses(body));
             case LOCKED ->
                 new CatalogChange.ImageLocked(body.varint(Long.MAX_VALUE), body.u8() != 0, null);
-            case LIVE_CREATED -> LiveChangeCodec.readCreated(body, false);
-            case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true);
+            case LIVE_CREATED -> LiveChangeCodec.readCreated(body, false, false);
+            case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true, false);
+            case LIVE_CREATED_LOCAL -> LiveChangeCodec.readCreated(body, true, true);
             case LIVE_TAKEN_OVER -> LiveChangeCodec.readTakenOver(body);
             case LIVE_REBASED -> LiveChangeCodec.readRebased(body);
             case LIVE_GROUPED ->

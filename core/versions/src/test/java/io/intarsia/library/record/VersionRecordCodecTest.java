@@ -238,6 +238,22 @@ class VersionRecordCodecTest {
   }
 
   @Test
+  void localDurabilityUsesANewerFormatVersion() throws InvalidObjectException {
+    var created =
+        new CatalogChange.LiveCreated(
+            "b",
+            "c",
+            Instant.ofEpochMilli(128),
+            2,
+            new byte[0],
+            null,
+            new LiveHost("f", "a"),
+            true);
+    assertThat(hex(RecordLog.JOURNAL_VERSION, created))
+        .isEqualTo("24" + "25" + "0162" + "0163" + "8001" + "02" + "00" + "00" + "0166" + "0161");
+  }
+
+  @Test
   void groupsAndSizesUseANewerFormatVersion() throws InvalidObjectException {
     int version = RecordLog.GROUP_VERSION;
     assertThat(hex(version, new CatalogChange.LiveGrouped(List.of(5L, 128L))))

@@ -2,6 +2,7 @@ package io.intarsia.live.move;
 
 import io.intarsia.bytes.work.Retrying;
 import io.intarsia.library.live.LiveRecord;
+import io.intarsia.live.client.Requester;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import java.io.IOException;

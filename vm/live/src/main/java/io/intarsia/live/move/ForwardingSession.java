@@ -1,6 +1,7 @@
 package io.intarsia.live.move;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.live.client.Requester;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  */
 final class ForwardingSession {
   private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** A write that waited longer would keep its session from ending, and so block reads. */
+  private static final Duration JOURNAL_WAIT = Duration.ofSeconds(5);
 
   static final NodeReply ENDED = NodeReply.of(NodeReply.Status.TRY_AGAIN, "the session has ended");
 
@@ -75,8 +79,12 @@ final class ForwardingSession {
       } else {
         disk.zero(request.offset(), request.length());
       }
-      disk.flush(); // the VM would outlive a power failure here, and never learn of the loss
+      // The VM would outlive the loss of this host, and never learn of the lost write.
+      long deadline = System.nanoTime() + JOURNAL_WAIT.toNanos();
+      Requester.run(() -> System.nanoTime() - deadline > 0, disk::flush);
       return NodeReply.DONE;
+    } catch (Requester.GoneException e) {
+      return NodeReply.of(NodeReply.Status.TRY_AGAIN, "a write is waiting for the journal");
     } finally {
       writing.readLock().unlock();
     }

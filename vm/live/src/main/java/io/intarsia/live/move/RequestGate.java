@@ -5,6 +5,7 @@ import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.work.Retrying;
 import io.intarsia.bytes.work.Waits;
+import io.intarsia.live.client.Requester;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;

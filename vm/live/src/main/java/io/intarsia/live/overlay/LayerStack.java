@@ -163,6 +163,37 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     });
   }
 
+  /** The first offset in a range that any layer has, else {@code end}. */
+  long nextWritten(long offset, long end) throws IOException {
+    return whileOpen(() -> {
+      long found = end;
+      for (Layer layer : layers) {
+        found = layer.next(true, offset, found);
+      }
+      return found;
+    });
+  }
+
+  /** The end of the longest run from an offset that a single layer has. */
+  long endOfWritten(long offset, long end) throws IOException {
+    return whileOpen(() -> {
+      long found = offset;
+      for (Layer layer : layers) {
+        found = Math.max(found, layer.next(false, offset, end));
+      }
+      return found;
+    });
+  }
+
+  /** The number of the top layer, or of the one before if that is still empty. */
+  int lastWrittenLayer() throws IOException {
+    return (int)
+        whileOpen(() ->
+            top().firstWriteNanos() == null && top().isEmpty()
+                ? top().number() - 1
+                : top().number());
+  }
+
   /** Writes to the uppermost layer. The caller has claimed the blocks. */
   void write(long offset, ByteBuffer source) throws IOException {
     int length = source.remaining();

@@ -327,7 +327,17 @@ public final class LayeredDisk implements WritableDisk {
     disks.forEach(disk -> disk.changes.writeLock().unlock());
   }
 
-  private BlockLocks.Claim claim(long offset, long length) {
+  /** Runs a request during which no layer is added. It may claim blocks. */
+  void betweenCuts(IoConsumer<LayerStack> request) throws IOException {
+    changes.readLock().lock();
+    try {
+      with(request);
+    } finally {
+      changes.readLock().unlock();
+    }
+  }
+
+  BlockLocks.Claim claim(long offset, long length) {
     return blockLocks.claim(offset / BLOCK, Math.ceilDiv(offset + length, BLOCK));
   }
 

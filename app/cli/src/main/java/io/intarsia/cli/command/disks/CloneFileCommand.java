@@ -24,6 +24,8 @@ public final class CloneFileCommand extends CloneCommand {
   protected void checkName(String name) throws LibraryException {
     if (!isFile()) {
       super.checkName(name);
+    } else if (!durability.isAbsent()) {
+      throw program.wrongUsage("--durability cannot be used when cloning into a live directory");
     } else if (!size.isAbsent() || !disk.isAbsent()) {
       throw program.wrongUsage(
           "--size and --disk cannot be used when cloning into a live directory");

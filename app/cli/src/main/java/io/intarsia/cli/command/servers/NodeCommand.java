@@ -52,8 +52,8 @@ public final class NodeCommand extends DiskServerCommand {
         "A node is 'intarsia nbd' with peers. It takes the same options, except that --nbd sets the address for VMs."
             + " To run it as a service, use 'systemctl enable --now intarsia-node'.",
         "The node caches the data that it reads. When data is not in the cache, the node asks other nodes first and"
-            + " then the S3 bucket. If the cluster's database and bucket are unavailable, VMs keep running, using the"
-            + " data in the nodes' caches.",
+            + " then the S3 bucket. If the cluster's database and bucket are unavailable, VMs keep reading the"
+            + " data in the nodes' caches, but their flushes wait.",
         "A VM may use another host's live image, as after 'virsh migrate --live'. The node then forwards its requests, and"
             + " moves the live image here. Only one host at a time can use a live image.",
         "The node runs until you press Ctrl-C or send SIGTERM. It flushes all writes to disk before it exits.");

@@ -194,6 +194,8 @@ class MigrationTest {
       assertThat(nodes.first.received)
           .noneMatch(
               message -> new String(message, StandardCharsets.ISO_8859_1).contains("LAST_COMMIT"));
+      back.assertHas(nodes.copies);
+      nodes.first.gate = _ -> true; // a flush needs the database
       nodes.write(back, 1, 1);
       back.assertHas(nodes.copies);
     }
@@ -208,6 +210,8 @@ class MigrationTest {
       nodes.first.gate = event -> !event.startsWith("SQL ");
 
       assertThatThrownBy(() -> start(nodes.first)).hasMessageContaining("middle of a move");
+      vm.assertHas(nodes.copies);
+      nodes.first.gate = _ -> true; // a flush needs the database
       nodes.write(vm, 2, 2);
     }
   }
@@ -301,7 +305,7 @@ class MigrationTest {
       awaitGroups(nodes.second, List.of(TwoNodes.DISKS));
       nodes.write(vm, 1, 1);
       nodes.first.running().images.commit("data", "saved", null, Progress.none());
-      vm.write("vm", 1, 2, nodes.copy("vm").clone());
+      vm.put("vm", SimulatedVm.BLOCK_BYTES, SimulatedVm.block(2), false); // never flushed
       nodes.declareDead(nodes.first);
 
       Run takeover = nodes.run(nodes.second, "takeover", "vm");

@@ -19,6 +19,9 @@ final class NbdConnection implements Closeable {
   static final int FLUSH = 3;
   static final int ZERO = 6;
 
+  /** A flag of a command: force unit access. */
+  static final int FUA = 1 << 16;
+
   private static final int DISCONNECT = 2;
   private static final int REQUEST_MAGIC = 0x25609513;
   private static final long OPTION_MAGIC = 0x49484156454F5054L;

@@ -893,6 +893,13 @@ class OperationRightsTest {
         "LiveImages.createEmpty(String,long)",
         user -> user.live.createEmpty("live" + ++counter, 4096));
     addRule(
+        STRANGER,
+        "LiveImages.createInCluster(String,ImageReference,Integer,Long,boolean)",
+        user ->
+            assertThatThrownBy(
+                    () -> user.live.createInCluster("live" + ++counter, SECRET, null, null, true))
+                .hasMessageContaining("only a cluster"));
+    addRule(
         READER,
         "LiveImages.createTemporary(String,ImageReference,Integer,Long)",
         user -> user.images().createTemporary("temporary", SECRET, null, null).close());

@@ -67,18 +67,21 @@ final class SimulatedVm implements AutoCloseable {
   /** Writes and flushes a block, and notes that in a copy of the disk. */
   void write(String name, int block, int value, byte[] copy) throws IOException {
     byte[] bytes = block(value);
-    long offset = (long) block * BLOCK_BYTES;
-    request(
-        name,
-        disk -> {
-          if (value == 0) {
-            disk.call(NbdConnection.ZERO, offset, BLOCK_BYTES, NO_DATA);
-          } else {
-            disk.call(NbdConnection.WRITE, offset, BLOCK_BYTES, bytes);
-          }
-          return disk.call(NbdConnection.FLUSH, 0, 0, NO_DATA);
-        });
-    System.arraycopy(bytes, 0, copy, (int) offset, BLOCK_BYTES);
+    put(name, block * BLOCK_BYTES, bytes, false);
+    flush(name);
+    System.arraycopy(bytes, 0, copy, block * BLOCK_BYTES, BLOCK_BYTES);
+  }
+
+  /** Writes or zeroes a range. A forced request needs no flush. */
+  void put(String name, int offset, byte[] bytes, boolean isForced) throws IOException {
+    boolean isZero = Arrays.equals(bytes, new byte[bytes.length]);
+    int command =
+        (isZero ? NbdConnection.ZERO : NbdConnection.WRITE) | (isForced ? NbdConnection.FUA : 0);
+    request(name, disk -> disk.call(command, offset, bytes.length, isZero ? NO_DATA : bytes));
+  }
+
+  void flush(String name) throws IOException {
+    request(name, disk -> disk.call(NbdConnection.FLUSH, 0, 0, NO_DATA));
   }
 
   /** Issues writes to a disk that is in use elsewhere, and returns once the first is waiting. */

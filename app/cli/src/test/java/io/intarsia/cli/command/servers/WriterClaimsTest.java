@@ -128,8 +128,7 @@ class WriterClaimsTest {
       start(nodes.first).close();
       Polling.eventually(() -> !nodes.second.running().images.find("vm").mayHaveWrites());
       nodes.first.gate = event -> !event.startsWith("SQL ");
-      SimulatedVm vm = start(nodes.first);
-      nodes.write(vm, 1, 1);
+      start(nodes.first).put("vm", 0, SimulatedVm.block(1), false); // a flush would wait
       nodes.expireLeases(nodes.first);
 
       assertThat(nodes.run(nodes.second, "takeover", "vm").err()).contains("in use on host");

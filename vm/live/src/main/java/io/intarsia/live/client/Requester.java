@@ -1,5 +1,6 @@
-package io.intarsia.live.move;
+package io.intarsia.live.client;
 
+import io.intarsia.bytes.IoAction;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
@@ -17,15 +18,31 @@ public final class Requester {
     ScopedValue.where(HAS_DISCONNECTED, hasDisconnected).run(serving);
   }
 
+  /** Runs one request, whose waits end once nobody needs the answer. */
+  public static void run(BooleanSupplier isGone, IoAction request) throws IOException {
+    ScopedValue.where(HAS_DISCONNECTED, isGone)
+        .call(() -> {
+          request.run();
+          return true;
+        });
+  }
+
+  /** Nobody waits for the answer any longer. */
+  public static final class GoneException extends IOException {
+    private GoneException() {
+      super("dropped a waiting request, because its connection has ended");
+    }
+  }
+
   /** May make a system call. */
-  static boolean hasDisconnected() {
+  public static boolean hasDisconnected() {
     return HAS_DISCONNECTED.isBound() && HAS_DISCONNECTED.get().getAsBoolean();
   }
 
   /** Call this after each wait. */
-  static void requireConnected() throws IOException {
+  public static void requireConnected() throws IOException {
     if (hasDisconnected()) {
-      throw new IOException("dropped a waiting request, because its connection has ended");
+      throw new GoneException();
     }
   }
 }
