@@ -137,6 +137,17 @@ teams_guide() {
   INTARSIA_COMMAND=$scratch/unpacked/usr/bin/intarsia interop/teams/run.sh "$scratch/point-release/debian.raw" guide
 }
 
+hardened() {
+  once point-release point_release
+  once hardened hardened_family
+  interop/hardened/compare.sh "$scratch/hardened"
+}
+
+# hardened_family DIR
+hardened_family() {
+  interop/hardened/prepare.sh "$scratch/point-release/debian.raw" "$1"
+}
+
 server_disk() {
   benchmarks/server-disk.sh "$1/server.raw"
 }
@@ -344,6 +355,7 @@ part boot/arm64 "$bootstrap cpio:cpio qemu-system-arm:qemu-system-aarch64 qemu-e
 part teams/local "$bootstrap osv" 'program interop/teams interop/builders' 'program teams_local'
 part teams/guide "$bootstrap osv jq:jq" \
   'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
+part hardened "$bootstrap" 'program interop/hardened interop/teams/pending.sh interop/builders' 'program hardened'
 
 needs="$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl"
 cloud='program interop/openstack interop/src/test/resources/dpkg-system.sh'
