@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PatchRunTest {
   private static final List<String> IMAGES = List.of(BASE, "web", "shop", "db");
   private static final PatchOptions DEFAULTS =
-      new PatchOptions(false, false, false, true, true, null, null);
+      new PatchOptions(false, false, false, true, true, null, null, null, false);
 
   private final LibraryServices library;
   private final SimulatedOperations world;
@@ -167,7 +167,9 @@ class PatchRunTest {
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
     world.broken.clear();
-    assertThat(patch(new PatchOptions(false, false, true, true, true, null, null), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(false, false, true, true, true, null, null, null, false), IMAGES))
         .isEqualTo("current released released current");
     assertThat(status("web@1").problem()).isEmpty();
   }
@@ -194,7 +196,7 @@ class PatchRunTest {
     assertThat(run.hadFeedProblems()).isTrue();
     assertThat(alerts()).singleElement().asString().contains("db@2", "is stale", "upgrading.md");
 
-    var gated = new PatchOptions(false, false, false, true, true, null, Severity.HIGH);
+    var gated = new PatchOptions(false, false, false, true, true, null, Severity.HIGH, null, false);
     publish("db");
     assertThat(patch(gated, IMAGES)).endsWith("failed");
     assertThat(status("db@2").problem()).contains("the feed is stale", "upgrading.md");
@@ -255,7 +257,9 @@ class PatchRunTest {
     assertThat(status("web").omissions()).containsExactly(new Omission(Cause.WITHDRAWN, "web 2"));
     assertThat(patchWithoutWork()).isEqualTo("current withdrawn withdrawn current");
 
-    patch(new PatchOptions(false, false, true, true, true, null, null), List.of("web", "shop"));
+    patch(
+        new PatchOptions(false, false, true, true, true, null, null, null, false),
+        List.of("web", "shop"));
     assertThat(world.read(defaultOf("shop"))).containsEntry("web", 2);
     assertThat(patchWithoutWork()).isEqualTo("current current current current");
   }
@@ -362,12 +366,16 @@ class PatchRunTest {
     publish(BASE);
     publish("web");
     long records = library.log(null, null).getLast().record();
-    assertThat(patch(new PatchOptions(true, false, false, true, true, null, null), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(true, false, false, true, true, null, null, null, false), IMAGES))
         .isEqualTo("pending pending pending pending");
     library.describe("db", "next record");
     assertThat(library.log(null, null).getLast().record()).isEqualTo(records + 1);
 
-    assertThat(patch(new PatchOptions(false, true, false, true, true, null, null), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(false, true, false, true, true, null, null, null, false), IMAGES))
         .isEqualTo("candidate candidate candidate candidate");
     assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
     assertThat(patchWithoutWork()).isEqualTo("released released released released");
@@ -400,7 +408,7 @@ class PatchRunTest {
   void discardsOnlyTheUsersOwnUnusedCandidates() throws IOException {
     publish("db");
     publish("shop");
-    patch(new PatchOptions(false, true, false, true, true, null, null), IMAGES);
+    patch(new PatchOptions(false, true, false, true, true, null, null, null, false), IMAGES);
     world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
     world.store(
         CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")),

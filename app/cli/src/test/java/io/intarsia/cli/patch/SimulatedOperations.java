@@ -15,6 +15,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.maintain.patch.PatchOperations;
+import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
@@ -208,6 +209,7 @@ final class SimulatedOperations implements PatchOperations {
   @Override
   public Upgraded upgrade(
       ImageReference version,
+      PatchOptions options,
       Predicate<String> isWithdrawn,
       IoFunction<List<String>, Optional<PatchStep>> begin)
       throws IOException {

@@ -195,6 +195,7 @@ final class ImageUpdate {
             ? new PatchOperations.Upgraded(List.of(), List.of(), null)
             : operations.upgrade(
                 version.reference(),
+                options,
                 rollbacks::covers,
                 changes -> begin(version, carried, changes));
     List<String> changes = upgraded.changes();

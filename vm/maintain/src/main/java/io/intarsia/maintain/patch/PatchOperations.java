@@ -62,6 +62,7 @@ public interface PatchOperations {
    */
   Upgraded upgrade(
       ImageReference version,
+      PatchOptions options,
       Predicate<String> isWithdrawn,
       IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
       throws IOException;

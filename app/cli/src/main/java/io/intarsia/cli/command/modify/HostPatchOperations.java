@@ -20,6 +20,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.patch.PatchOperations;
+import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
@@ -166,6 +167,7 @@ final class HostPatchOperations implements PatchOperations {
   @Override
   public Upgraded upgrade(
       ImageReference version,
+      PatchOptions options,
       Predicate<String> isWithdrawn,
       IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
       throws IOException {

@@ -125,7 +125,9 @@ public final class PatchCommand extends DiskServingCommand {
             !noRefresh.get(),
             !noBoot.get(),
             test.orNull(),
-            rejectFindings.orNull());
+            rejectFindings.orNull(),
+            null,
+            false);
     List<PatchOutcome> outcomes;
     int status;
     try (LiveImages live = new LiveImages(library);
