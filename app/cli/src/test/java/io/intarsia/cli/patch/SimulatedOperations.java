@@ -14,6 +14,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.scan.VersionScan;
@@ -175,7 +176,8 @@ final class SimulatedOperations implements PatchOperations {
       ImageReference version,
       @Nullable ImageReference oldBase,
       ImageReference newBase,
-      PatchStep step)
+      PatchStep step,
+      ProgramLog log)
       throws IOException {
     Map<String, Integer> packages = read(version);
     List<String> conflicts = packages.containsKey(CLASH) ? List.of("/etc/clash") : List.of();
@@ -211,7 +213,8 @@ final class SimulatedOperations implements PatchOperations {
       ImageReference version,
       PatchOptions options,
       Predicate<String> isWithdrawn,
-      IoFunction<List<String>, Optional<PatchStep>> begin)
+      IoFunction<List<String>, Optional<PatchStep>> begin,
+      ProgramLog log)
       throws IOException {
     if (offline.contains(version.name())) {
       return new Upgraded(List.of(), List.of(new Omission(Cause.UNREACHABLE, "mirror")), null);

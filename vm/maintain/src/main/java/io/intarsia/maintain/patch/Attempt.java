@@ -9,6 +9,7 @@ import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
+import io.intarsia.maintain.agent.ProgramLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -40,6 +41,10 @@ final class Attempt {
   static String digest(String text) {
     return HexFormat.of()
         .formatHex(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  ProgramLog log() {
+    return ProgramLog.NONE;
   }
 
   PatchInputs inputs() {

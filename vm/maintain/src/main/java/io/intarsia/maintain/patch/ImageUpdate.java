@@ -163,7 +163,8 @@ final class ImageUpdate {
   private VersionSummary rebase(@Nullable ImageReference oldBase, ImageReference source)
       throws IOException {
     PatchStep step = attempt.begin(PatchStep.Kind.REBASE);
-    PatchOperations.Rebased rebased = operations.rebase(current.reference(), oldBase, source, step);
+    PatchOperations.Rebased rebased =
+        operations.rebase(current.reference(), oldBase, source, step, attempt.log());
     List<String> conflicts = rebased.conflicts();
     VersionStatus status = VersionStatus.NONE;
     if (!conflicts.isEmpty()) {
@@ -197,7 +198,8 @@ final class ImageUpdate {
                 version.reference(),
                 options,
                 rollbacks::covers,
-                changes -> begin(version, carried, changes));
+                changes -> begin(version, carried, changes),
+                attempt.log());
     List<String> changes = upgraded.changes();
     attempt.plan(changes);
     List<String> remaining = notReplaced(carried, changes);

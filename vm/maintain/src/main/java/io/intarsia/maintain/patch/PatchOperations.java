@@ -4,6 +4,7 @@ import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
@@ -40,7 +41,8 @@ public interface PatchOperations {
       ImageReference version,
       @Nullable ImageReference oldBase,
       ImageReference newBase,
-      VersionStatus.PatchStep step)
+      VersionStatus.PatchStep step,
+      ProgramLog log)
       throws IOException;
 
   /** {@code NAME VERSION} for each installed package. */
@@ -64,7 +66,8 @@ public interface PatchOperations {
       ImageReference version,
       PatchOptions options,
       Predicate<String> isWithdrawn,
-      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
+      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin,
+      ProgramLog log)
       throws IOException;
 
   /** If a feed is unavailable, the scan is incomplete, and has that among its feed problems. */

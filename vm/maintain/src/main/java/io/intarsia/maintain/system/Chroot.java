@@ -9,6 +9,7 @@ import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.Program;
+import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.backend.Backend;
 import java.io.IOException;
@@ -46,6 +47,7 @@ final class Chroot {
   private final ImageFiles files;
   private final Map<String, String> userVariables;
   private final Architecture architecture;
+  private final ProgramLog log;
   private final List<TemporaryFile> temporary = new ArrayList<>();
   private boolean isPrepared;
   private String kernelOptions = "";
@@ -54,12 +56,14 @@ final class Chroot {
       Backend backend,
       SystemMounts mounts,
       Map<String, String> userVariables,
-      Architecture architecture) {
+      Architecture architecture,
+      ProgramLog log) {
     this.backend = backend;
     this.mounts = mounts;
     this.files = mounts.files();
     this.userVariables = userVariables;
     this.architecture = architecture;
+    this.log = log;
   }
 
   boolean isPrepared() {
@@ -100,7 +104,9 @@ final class Chroot {
     MachineId machine = new MachineId(files);
     GrubAnswers grub = new GrubAnswers(files);
     FileStatus.Time kernels = BootCheck.kernelsModified(files);
-    int status = execute(new Program(command, environment(variables), streams, timeout), scripts);
+    int status =
+        execute(
+            new Program(command, environment(variables), log.copying(streams), timeout), scripts);
     if (status == 0 && BootCheck.isOutdated(files, kernels)) {
       succeeds(List.of("/usr/sbin/update-grub"));
     }

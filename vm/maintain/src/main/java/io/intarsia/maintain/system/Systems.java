@@ -12,6 +12,7 @@ import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.backend.BackendOptions;
 import io.intarsia.maintain.disk.LiveDisk;
@@ -22,7 +23,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the systems in live images, each in the back end that its trust permits. */
-public record Systems(LibraryServices library, LiveImages images, BackendOptions options) {
+public record Systems(
+    LibraryServices library, LiveImages images, BackendOptions options, ProgramLog log) {
+  public Systems(LibraryServices library, LiveImages images, BackendOptions options) {
+    this(library, images, options, ProgramLog.NONE);
+  }
+
+  public Systems withLog(ProgramLog other) {
+    return new Systems(library, images, options, other);
+  }
+
   /**
    * What to open.
    *
@@ -69,7 +79,8 @@ public record Systems(LibraryServices library, LiveImages images, BackendOptions
       LiveDisk disk = new LiveDisk(images, live, parts);
       Backend backend = start(disk, scope.runsPrograms, scope.merged);
       SystemMounts mounts = new SystemMounts(backend, disk, plan);
-      Chroot chroot = new Chroot(backend, mounts, options.variables(), () -> architecture(version));
+      Chroot chroot =
+          new Chroot(backend, mounts, options.variables(), () -> architecture(version), log);
       return OpenSystem.mount(backend, disk, mounts, chroot, stored, unexamined);
     }
   }

@@ -19,6 +19,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
+import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.rebase.Rebase;
@@ -102,18 +103,19 @@ final class HostPatchOperations implements PatchOperations {
       ImageReference version,
       @Nullable ImageReference oldBase,
       ImageReference newBase,
-      VersionStatus.PatchStep step)
+      VersionStatus.PatchStep step,
+      ProgramLog log)
       throws IOException {
     program.hint("rebasing " + version + " onto " + newBase);
     try {
-      return rebase(version, oldBase, newBase, step, true);
+      return rebase(version, oldBase, newBase, step, log, true);
     } catch (LibraryException online) {
       if (online instanceof BadChangeException || Thread.currentThread().isInterrupted()) {
         throw online;
       }
       program.hint("rebasing " + version + " without its repositories");
       try {
-        return rebase(version, oldBase, newBase, step, false);
+        return rebase(version, oldBase, newBase, step, log, false);
       } catch (LibraryException offline) {
         online.addSuppressed(offline);
         throw online;
@@ -126,6 +128,7 @@ final class HostPatchOperations implements PatchOperations {
       @Nullable ImageReference oldBase,
       ImageReference newBase,
       VersionStatus.PatchStep step,
+      ProgramLog log,
       boolean online)
       throws IOException {
     var request =
@@ -139,7 +142,8 @@ final class HostPatchOperations implements PatchOperations {
             /* allowsRemovals= */ false,
             step);
     RebaseResult result =
-        new Rebase(systems).run(version, oldBase, newBase, request, program.progress());
+        new Rebase(systems.withLog(log))
+            .run(version, oldBase, newBase, request, program.progress());
     CheckInResult created = result.version();
     if (created == null) {
       throw new LibraryException("the rebase onto " + newBase + " created no version");
@@ -169,7 +173,8 @@ final class HostPatchOperations implements PatchOperations {
       ImageReference version,
       PatchOptions options,
       Predicate<String> isWithdrawn,
-      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin)
+      IoFunction<List<String>, Optional<VersionStatus.PatchStep>> begin,
+      ProgramLog log)
       throws IOException {
     program.hint("checking " + version + " for package updates");
     var request =
@@ -182,7 +187,8 @@ final class HostPatchOperations implements PatchOperations {
                   .map(new CommitRequest(null, message, null, true)::withPatchStep);
             },
             OpenSystem.TIMEOUT);
-    UpdateResult result = new PackageUpdate(systems).run(version, request, program.progress());
+    UpdateResult result =
+        new PackageUpdate(systems.withLog(log)).run(version, request, program.progress());
     return new Upgraded(
         result.pending(),
         result.omissions(),
