@@ -13,18 +13,15 @@ import signal
 import socket
 import statistics
 import struct
-import subprocess
 import sys
 import tempfile
 import threading
 import time
-import urllib.request
-from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from boots.database import Database
+from cluster import Host, start_minio
 
-COMMAND = os.environ.get("INTARSIA_COMMAND", str(Path(__file__).resolve().parent.parent / "intarsia"))
 MIB = 1 << 20
 DISKS_MIB = (100, 1000)
 BYTES_PER_SECOND = 5e6
@@ -33,40 +30,11 @@ WRITES_PER_FLUSH = 16
 READ, WRITE, DISCONNECT, FLUSH = range(4)
 
 
-def wait_for(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 120
-    while True:
-        with contextlib.suppress(OSError):
-            if condition():
-                return
-        if time.monotonic() > deadline:
-            sys.exit(f"timed out waiting for {what}")
-        time.sleep(0.1)
-
-
-@contextlib.contextmanager
-def running(words: list[str], log: Path, **environment: str) -> Iterator[None]:
-    with log.open("w") as out, subprocess.Popen(words, stdout=out, stderr=out, env=os.environ | environment) as process:
-        try:
-            yield
-        except BaseException:
-            print(log.read_text(), file=sys.stderr)
-            raise
-        finally:
-            process.kill()
-
-
 class Bucket:
     """MinIO, behind a relay that counts all bytes sent to it, including headers."""
 
     def __init__(self, directory: Path, stack: contextlib.ExitStack) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            self._minio: int = free.getsockname()[1]
-        stack.enter_context(running(
-            ["minio", "server", "--quiet", "--address", f"127.0.0.1:{self._minio}", str(directory / "bucket")], directory / "bucket.log",
-            HOME=str(directory), MINIO_ROOT_USER="intarsia", MINIO_ROOT_PASSWORD="example-secret", MINIO_UPDATE="off", MINIO_BROWSER="off"))
-        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        wait_for("MinIO", lambda: direct.open(f"http://127.0.0.1:{self._minio}/minio/health/cluster").read() is not None)
+        self._minio = start_minio(directory, stack)
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port: int = self._listener.getsockname()[1]
         self.uploads: list[int] = []
@@ -86,33 +54,6 @@ class Bucket:
                 sizes.append(len(data))
                 target.sendall(data)
             target.shutdown(socket.SHUT_WR)
-
-
-class Host:
-    def __init__(self, directory: Path, bucket: Bucket, database: Database) -> None:
-        directory.mkdir()
-        self.socket, self.log, file = directory / "nbd", directory / "log", directory / "cluster.toml"
-        file.touch(0o600)
-        file.write_text(f"""[s3]
-endpoint = "http://127.0.0.1:{bucket.port}"
-bucket = "images"
-access-key = "intarsia"
-secret-key = "example-secret"
-[database]
-url = "{database.url}"
-user = "intarsia"
-password = ""
-[local]
-directory = "{directory / "local"}"
-""")
-        self._program = [COMMAND, "--store", str(file)]
-
-    def run(self, *words: str) -> None:
-        subprocess.run([*self._program, "-q", *words], check=True, stdout=subprocess.DEVNULL)
-
-    def start_node(self, stack: contextlib.ExitStack) -> None:
-        stack.enter_context(running([*self._program, "node", "--listen", "127.0.0.1:0", "--nbd", f"unix:{self.socket}"], self.log))
-        wait_for("a node", self.socket.exists)
 
 
 class Client:
@@ -189,7 +130,7 @@ def main() -> None:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="intarsia-hand-over.")))
         database = stack.enter_context(contextlib.closing(Database()))
         bucket = Bucket(directory, stack)
-        old, new = (Host(directory / name, bucket, database) for name in ("old", "new"))
+        old, new = (Host(directory / name, bucket.port, database) for name in ("old", "new"))
         old.run("init")
         for host in old, new:
             host.start_node(stack)
