@@ -382,11 +382,13 @@ for suite in bookworm trixie; do
 done
 
 needs="installed:minio $bootstrap systemd-container:systemd-nspawn iproute2:ip procps:pgrep"
-cluster='program package app/cli/src/package interop/cluster/libvirt docs/guides/cluster.md docs/guides/nodes.md'
+cluster='program package app/cli/src/package interop/cluster/libvirt interop/cluster/services.sh docs/guides/cluster.md docs/guides/nodes.md'
 part cluster/guide "$needs" "$cluster" 'on_cluster guide.sh'
 part cluster/migration "qemu-utils:qemu-img $needs" "$cluster" 'on_cluster migration.sh'
 part cluster/peers "mtools:mcopy syslinux:syslinux $needs" "$cluster" 'on_cluster peers.sh'
 part cluster/failover "$needs" "$cluster" 'on_cluster failover.sh'
 part cluster/upgrade "commit:ad445ae0 $needs" "$cluster" 'cluster_upgrade ad445ae0'
+part cluster/transactions 'root installed:minio tools' 'program interop/cluster/services.sh interop/cluster/transactions docs/guides/cluster.md' \
+  'program interop/cluster/transactions/run.sh'
 
 part simulations maven:mvn tests:core/store 'simulate 30000 5000'

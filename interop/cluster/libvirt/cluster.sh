@@ -1,34 +1,12 @@
 # shellcheck shell=bash
 # Sourced by the tests in this directory, whose first argument is a system from system.sh. Needs root.
 #
-# A test runs in its own namespaces, where loopback is the only network, and which end with it. PostgreSQL and MinIO are this
-# machine's. Each host is a container that boots the system: kvm1 has the address 127.0.1.1, kvm2 has 127.0.1.2, and so on.
-set -Eeuo pipefail
+# Each host is a container that boots the system: kvm1 has the address 127.0.1.1, kvm2 has 127.0.1.2, and so on.
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
-guides=$here/../../../docs/guides
+# shellcheck source=../services.sh
+. "$here/../services.sh"
 system=$(realpath -- "$1")
-umask 022
-
-if [ $$ != 1 ]; then
-  work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-cluster.XXXXXX")
-  cgroup=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)/${work##*/}
-  mkdir "$cgroup"
-  trap 'rm -rf --one-file-system "$work"; find "$cgroup" -type d -delete' EXIT
-  export work cgroup
-  unshare --net --pid --mount-proc --kill-child bash "$0" "$@"
-  exit
-fi
-chmod 755 "$work"
-ip link set lo up
-PATH=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1):$PATH
 declare -A containers
-
-step() { echo "${0##*/}: $SECONDS s: $*"; }
-
-fail() {
-  step "FAILED: $*" >&2
-  exit 1
-}
 
 show_logs() {
   local host
@@ -37,51 +15,7 @@ show_logs() {
   done
   tail "$work"/shared/*.console || true
 }
-trap 'fail "line $LINENO, called from lines ${BASH_LINENO[*]}"' ERR
-trap 'exit 130' INT TERM
 trap '[ $? = 0 ] || show_logs >&2' EXIT
-
-# eventually COMMAND...
-eventually() {
-  local deadline=$((SECONDS + 600))
-  until "$@" >/dev/null; do
-    [ $SECONDS -lt $deadline ] || fail "timed out: $*"
-    sleep 1
-  done
-}
-
-# example GUIDE LANGUAGE: prints the guide's first block of code in that language.
-example() { sed -n "/^ *\`\`\`$2\$/,\${/^ *\`\`\`\$/q; /\`\`\`/d; s/^ *//p}" "$guides/$1"; }
-
-# The database and the bucket
-
-postgres() { (cd / && PGHOST=$work/database PGPORT=5432 setpriv --reuid postgres --regid postgres --clear-groups "$@"); }
-# start_postgres DIRECTORY ADDRESS: the socket and the log are outside the data directory, so that a base backup omits them.
-start_postgres() { postgres pg_ctl -s -D "$1/data" -l "$1/log" -o "-h $2 -k $1 -F" start; }
-start_database() { start_postgres "$work/database" 127.0.0.1; }
-stop_database() { postgres pg_ctl -s -D "$work/database/data" stop; }
-
-secret_key='first-secret'
-start_bucket() {
-  HOME=$work MINIO_ROOT_USER=intarsia MINIO_ROOT_PASSWORD=$secret_key MINIO_UPDATE=off MINIO_BROWSER=off MINIO_CALLHOME_ENABLE=off \
-    minio server --quiet --address 127.0.0.1:9000 "$work/bucket" >>"$work/bucket.log" 2>&1 &
-  bucket=$!
-  eventually curl -sf --noproxy '*' http://127.0.0.1:9000/minio/health/cluster
-}
-
-stop_bucket() {
-  kill "$bucket"
-  wait "$bucket" || true
-}
-
-create_services() {
-  install -d -o postgres "$work/database"
-  postgres initdb --no-sync --auth-local trust --auth-host scram-sha-256 "$work/database/data" >/dev/null
-  start_database
-  postgres psql -qc "create user intarsia password 'example'"
-  postgres createdb --owner intarsia intarsia
-  start_bucket
-}
 
 # Hosts, which all see $work/shared as /shared
 
@@ -130,14 +64,9 @@ install_package() {
   on "$1" apt-get install -qq --reinstall --no-install-recommends -o Dpkg::Use-Pty=0 /shared/intarsia.deb </dev/null >/dev/null
 }
 
-# The cache is much smaller than a guest's disk, so that the guest keeps needing the bucket. An empty size selects the default.
+# The cache is much smaller than a guest's disk, so that the guest keeps needing the bucket.
 cache_size=32MiB
-database_hosts=127.0.0.1
-write_cluster_file() {
-  example cluster.md toml | sed -E "s|^(endpoint =).*|\1 'http://127.0.0.1:9000'|; s|^(url =).*|\1 'postgresql://$database_hosts/intarsia'|
-    s|^(access-key =).*|\1 'intarsia'|; s|^(secret-key =).*|\1 '$secret_key'|; s|^(password =).*|\1 'example'|
-    s|^(cache-size =).*|\1 '$cache_size'|; /^cache-size = ''/d" | put "$1" /etc/intarsia/cluster.toml 600
-}
+write_cluster_file() { cluster_file | put "$1" /etc/intarsia/cluster.toml 600; }
 
 # create_host HOST PACKAGE
 create_host() {

@@ -6,29 +6,8 @@
 # shellcheck source=guests.sh
 . "$here/guests.sh"
 cache_size=
-standby=$work/standby standby_address=127.0.0.2
 database_hosts+=,$standby_address
 intarsia() { on "$1" intarsia -q "${@:2}"; }
-
-is_replicating() { [ "$(postgres psql -Atc 'select sync_state from pg_stat_replication')" = sync ]; }
-
-# The standby inherits the primary's settings, as it does when an administrator creates it in this way.
-create_standby() {
-  postgres psql -q -c "alter system set synchronous_standby_names = '*'" -c 'select pg_reload_conf()' >/dev/null
-  install -d -o postgres "$standby"
-  postgres pg_basebackup --pgdata "$standby/data" --write-recovery-conf --checkpoint fast --no-sync
-  start_postgres "$standby" $standby_address
-  eventually is_replicating
-}
-
-# No process gets to finish a transaction, or to send more of the write-ahead log.
-kill_primary() {
-  local postmaster
-  postmaster=$(head -n 1 "$work/database/data/postmaster.pid")
-  kill -STOP "$postmaster"
-  pkill -KILL --parent "$postmaster"
-  kill -KILL "$postmaster"
-}
 
 # The number of records that each version must have.
 declare -A committed
@@ -69,10 +48,10 @@ is_replicating
 commit_both
 kill_primary
 sleep 100 # locks expire after 30 seconds, and sessions after 90
-keeps_working vm1 vm2
+keeps_reading vm1 vm2
 
 step 'promote the standby'
-example cluster.md sql | postgres psql -q --host "$standby" --set ON_ERROR_STOP=1 >/dev/null
+promote_standby
 ! intarsia kvm2 takeover vm1 2>"$work/takeover" || fail 'another host took the disk of a running VM'
 grep 'on host kvm1' "$work/takeover"
 for host in kvm1 kvm2; do eventually has_disks $host; done

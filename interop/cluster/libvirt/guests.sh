@@ -58,6 +58,12 @@ keeps_working() {
   done
 }
 
+# keeps_reading VM...: the same while the database is down, when flushes wait.
+keeps_reading() {
+  local vm
+  for vm; do eventually has_reached "$vm" read $(($(count "$vm" read) + 5)); done
+}
+
 # check_disk FILE WRITES [OFFSET]: compares a disk in /shared with what the guest has written, and deletes it.
 check_disk() {
   python3 "$here/disk.py" check "$work/shared/$1" "${@:2}"

@@ -87,7 +87,7 @@ postgres dropdb --force intarsia
 postgres createdb --owner intarsia intarsia
 postgres pg_restore --single-transaction --dbname intarsia "$work/dump"
 sleep 75 # the node refreshes its copy of the database every minute
-keeps_working vm1
+keeps_reading vm1
 intarsia repair
 commit
 
@@ -95,7 +95,7 @@ step 'lose the database'
 postgres dropdb --force intarsia
 postgres createdb --owner intarsia intarsia
 sleep 75
-keeps_working vm1
+keeps_reading vm1
 intarsia repair
 commit
 keeps_working vm1
@@ -117,11 +117,11 @@ intarsia cache fill --size 1GiB
 on kvm1 virsh -q autostart vm1
 echo ON_SHUTDOWN=suspend | put kvm1 /etc/default/libvirt-guests
 stop_bucket
+shut_down_host kvm1 # QEMU flushes the disk to suspend the guest, which needs the database
 stop_database
-shut_down_host kvm1
 grep -aE 'Stopped .*libvirt-guests|Stopping .*intarsia-node' "$work/kvm1/console" | tr -d '\n' | grep -q 'libvirt-guests.*intarsia-node'
 boot_host kvm1
-keeps_working vm1
+keeps_reading vm1
 [ "$(grep -cw '^wrote 0' "$work/shared/vm1.console")" = 1 ] || fail 'the guest was not resumed'
 start_database
 start_bucket

@@ -65,12 +65,6 @@ check_backup() {
   rm "$work"/shared/vd[ab].raw
 }
 
-# is_committed HOST TIME: whether both disks have an automatic commit from after that time.
-is_committed() {
-  intarsia "$1" --json live | python3 -c 'import json, sys
-sys.exit(any((each["committedAt"] or "") <= sys.argv[1] for each in json.load(sys.stdin)))' "$2"
-}
-
 # records_on HOST LIVE: how many records a live image has without a gap.
 records_on() {
   qemu-img convert -f raw "nbd+unix:///live/$2?socket=/proc/$(init_of "$1")/root/run/intarsia-nbd.sock" "$work/shared/resumed.raw"
@@ -139,8 +133,6 @@ keeps_writing
 check_backup "$host" "$(written)"
 
 step 'kill the host'
-safe=$(written)
-eventually is_committed "$host" "$(date -u +%FT%TZ)"
 kill_host "$host"
 host=$(other "$host")
 for disk in "${disks[@]}"; do
@@ -148,8 +140,8 @@ for disk in "${disks[@]}"; do
 done
 system_records=$(records_on "$host" vm1) data_records=$(records_on "$host" vm1-data)
 step "resuming with $system_records and $data_records of $(written) records"
-[ "$data_records" -ge "$safe" ] || fail "the automatic commit lacks some of the first $safe records"
-[[ $((system_records - data_records)) = [01] ]] || fail 'the disks were not committed at one instant'
+[ "$data_records" -ge "$(written)" ] || fail 'flushed records were lost'
+[[ $((system_records - data_records)) = [01] ]] || fail 'the disks are not those of one instant'
 boot "$host" "$data_records"
 check_backup "$host" "$(written)"
 virsh "$host" destroy vm1
