@@ -53,6 +53,24 @@ public final class TestCluster implements AutoCloseable {
     return database.failure();
   }
 
+  /** From now on, commits wait for a standby. */
+  public void startStandby() throws IOException {
+    database.startStandby();
+  }
+
+  /** Kills the database's primary, and promotes the standby in its place. */
+  public void failOver() throws IOException {
+    database.failOver();
+  }
+
+  public Path dumpDatabase(String store) throws IOException {
+    return database.dump(store);
+  }
+
+  public void restoreDatabase(String store, Path dump) throws IOException {
+    database.restore(store, dump);
+  }
+
   /** Replaces a store's database with an empty one. */
   public void loseDatabase(String store) throws IOException {
     database.lose(store);

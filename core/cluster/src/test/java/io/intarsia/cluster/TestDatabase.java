@@ -1,5 +1,6 @@
 package io.intarsia.cluster;
 
+import io.intarsia.bytes.work.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -35,16 +37,52 @@ public final class TestDatabase implements AutoCloseable {
       port = free.getLocalPort();
     }
     run(List.of("cp", "-a", template().toString(), data.toString()));
-    postgres(
-        "pg_ctl",
-        "-D",
-        data.toString(),
-        "-w",
-        "-l",
-        directory.resolve("log").toString(),
-        "-o",
-        "-c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -p " + port,
-        "start");
+    start(data, "-h 127.0.0.1 -k '' -p " + port);
+  }
+
+  private void start(Path server, String address) throws IOException {
+    String log = directory.resolve("log").toString();
+    postgres("pg_ctl", "-D", server.toString(), "-w", "-l", log, "-o", address + " -F", "start");
+  }
+
+  private static void kill(Path server) throws IOException {
+    postgres("pg_ctl", "-D", server.toString(), "-m", "immediate", "stop");
+  }
+
+  /** Adds a synchronous standby. */
+  void startStandby() throws IOException {
+    client("pg_basebackup", "-NR", "-c", "fast", "-D", standby().toString());
+    start(standby(), "-h '' -k " + directory);
+    execute(address("postgres"), "alter system set synchronous_standby_names = '*'");
+    execute(address("postgres"), "select pg_reload_conf()");
+    while (!isReplicating()) {
+      Waits.await("the standby", () -> Thread.sleep(20));
+    }
+  }
+
+  private boolean isReplicating() throws IOException {
+    try (Connection connection = DriverManager.getConnection(address("postgres"), "intarsia", "");
+        Statement statement = connection.createStatement();
+        ResultSet standbys =
+            statement.executeQuery("select from pg_stat_replication where sync_state = 'sync'")) {
+      return standbys.next();
+    } catch (SQLException e) {
+      throw new IOException(e);
+    }
+  }
+
+  /** The standby inherits the primary's address, and nothing of its data. */
+  void failOver() throws IOException {
+    kill(data);
+    run(List.of("rm", "-r", data.toString()));
+    postgres("pg_ctl", "-D", standby().toString(), "-w", "promote");
+    kill(standby());
+    Files.move(standby(), data);
+    start(data, "-h 127.0.0.1 -k '' -p " + port);
+  }
+
+  private Path standby() {
+    return directory.resolve("standby");
   }
 
   /** Only root can enter JUnit's directories. */
@@ -199,7 +237,10 @@ public final class TestDatabase implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    postgres("pg_ctl", "-D", data.toString(), "-m", "immediate", "stop");
+    if (Files.exists(standby())) {
+      kill(standby());
+    }
+    kill(data);
     run(List.of("rm", "-r", directory.toString()));
   }
 }

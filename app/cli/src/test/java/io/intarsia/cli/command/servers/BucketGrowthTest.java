@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -31,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A VM rewrites a scattered 5% of its disk each day, in a cluster with the default settings. */
+/**
+ * A VM rewrites a scattered 5% of its disk each day, in a cluster with the default settings. It
+ * flushes each write, except on every third day, when the journal's batches go to the bucket.
+ */
 @Tag("daemon")
 @Tag("slow")
 class BucketGrowthTest {
@@ -45,15 +49,19 @@ class BucketGrowthTest {
 
   private final Random random = new Random(1);
   private final long[] seeds = new long[RUNS];
+  private long peakJournalBytes;
 
   @Test
-  void bucketStaysBelowThreeAndAHalfTimesTheData() throws IOException, SQLException {
+  void databaseLevelsOffAndBucketStaysBelowThreeAndAHalfTimesTheData()
+      throws IOException, SQLException {
     try (TestCluster cluster = new TestCluster()) {
       String store = cluster.create();
       try (ClusterLocation host = locate(cluster.host(store, home.resolve("host")))) {
         Libraries.create(host, StoreOptions.DEFAULT).close();
         // The lower bound shows that deleted packs were retained.
         assertThat(peakRatio(cluster, store, host)).isBetween(2.5, 3.5);
+        long dailyBytes = (long) RUNS / 20 * RUN_BYTES;
+        assertThat(peakJournalBytes).isBetween(dailyBytes / COMMITS_PER_DAY, 2 * dailyBytes);
       }
       try (ClusterLocation other = locate(cluster.host(store, home.resolve("other")))) {
         on(other, this::assertIntact);
@@ -70,18 +78,21 @@ class BucketGrowthTest {
           try (LiveImages images = new LiveImages(library)) {
             images.createEmpty("vm", (long) RUNS * RUN_BYTES);
           }
-          write(library, runs, 1);
+          write(library, runs, 1, false);
         });
     double peak = 0;
     for (int day = 1; day <= DAYS; day++) {
       Collections.shuffle(runs, random);
-      on(host, library -> write(library, runs.subList(0, RUNS / 20), COMMITS_PER_DAY));
-      passDay(store);
+      boolean flushesEach = day % 3 != 0;
+      on(host, library -> write(library, runs.subList(0, RUNS / 20), COMMITS_PER_DAY, flushesEach));
+      long journalBytes = passDay(store);
+      peakJournalBytes = Math.max(peakJournalBytes, journalBytes);
       on(host, library -> library.gc(false, Progress.none()));
       long bytes = cluster.objects().values().stream().mapToLong(object -> object.length).sum();
       double ratio = (double) bytes / RUNS / RUN_BYTES;
       System.out.printf(
-          "day %d: %.2f times the data, %d objects%n", day, ratio, cluster.objects().size());
+          "day %d: %.2f times the data, %d objects, %d KiB of journal tables%n",
+          day, ratio, cluster.objects().size(), journalBytes >> 10);
       peak = Math.max(peak, ratio);
     }
     return peak;
@@ -89,12 +100,21 @@ class BucketGrowthTest {
 
   /**
    * The clock matters only to the retention. A day is a little short, since gc does not run at the
-   * same second each night.
+   * same second each night. Returns the size of the journal's tables before the day's autovacuum.
    */
-  private static void passDay(String store) throws SQLException {
+  private static long passDay(String store) throws SQLException {
     try (Connection database = DriverManager.getConnection(store, "intarsia", "");
         Statement sql = database.createStatement()) {
       sql.execute("update intarsia_deleted set at = at - interval '23 hours 50 minutes'");
+      long bytes;
+      try (ResultSet size =
+          sql.executeQuery(
+              "select pg_total_relation_size('intarsia_journal') + pg_total_relation_size('intarsia_journal_entry')")) {
+        size.next();
+        bytes = size.getLong(1);
+      }
+      sql.execute("vacuum (truncate false) intarsia_journal, intarsia_journal_entry");
+      return bytes;
     }
   }
 
@@ -109,7 +129,8 @@ class BucketGrowthTest {
     }
   }
 
-  private void write(Library library, List<Integer> runs, int commits) throws IOException {
+  private void write(Library library, List<Integer> runs, int commits, boolean flushesEach)
+      throws IOException {
     try (LiveImages images = new LiveImages(library);
         WritableDisk disk = images.open("vm")) {
       for (int commit = 0; commit < commits; commit++) {
@@ -117,7 +138,11 @@ class BucketGrowthTest {
           int run = runs.get(i);
           seeds[run] = random.nextLong();
           disk.write((long) run * RUN_BYTES, contents(run), 0, RUN_BYTES);
+          if (flushesEach) {
+            disk.flush();
+          }
         }
+        disk.flush();
         images.commitPrivately(List.of("vm"));
       }
     }

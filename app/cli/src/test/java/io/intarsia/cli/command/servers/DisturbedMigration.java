@@ -8,6 +8,7 @@ import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -76,12 +77,13 @@ final class DisturbedMigration {
     System.out.printf("%s, up to %s events into %s%n", fault, eventsLeft, step);
     SimulatedVm next = history.start(target);
     guest.work();
-    int migrated = guest.completed();
+    guest.flush();
     source.gate = event -> allows(event, fault == Fault.CUT_SOURCE || fault == Fault.KILL_SOURCE);
     target.gate = event -> allows(event, fault == Fault.CUT_TARGET || fault == Fault.KILL_TARGET);
     cluster.gateBucket(_ -> allows("bucket", fault == Fault.BUCKET));
-    history.switchTo(next, true);
+    Future<?> sourceEnd = history.switchTo(next, true);
     if (fault == Fault.STOP_SOURCE) {
+      sourceEnd.get();
       source.shutDown();
       history.awaitDisks();
     }
@@ -90,15 +92,12 @@ final class DisturbedMigration {
     if (fault == Fault.SOURCE_DIES || fault == Fault.TARGET_DIES) {
       guest.vm().kill();
       guest.pause();
-      if (fault == Fault.TARGET_DIES) {
-        guest.setCommitted(migrated); // the source has these steps, or has handed them over
-      }
       history.recover(fault == Fault.SOURCE_DIES ? source : target, history.third(source, target));
     } else {
       heal();
+      sourceEnd.get();
       history.awaitDisks();
       guest.work();
-      guest.setCommitted(migrated);
     }
     assertThat(hasReachedStep || fault == Fault.STOP_SOURCE).as("reached %s", step).isTrue();
   }
@@ -109,7 +108,7 @@ final class DisturbedMigration {
         .liveRecords()
         .list()
         .stream()
-        .filter(live -> TwoNodes.DISKS.contains(live.name()))
+        .filter(live -> guest.disks.contains(live.name()))
         .allMatch(live -> live.home() != null && live.home().id().equals(target.id()));
   }
 

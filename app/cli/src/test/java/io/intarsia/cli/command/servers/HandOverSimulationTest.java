@@ -2,9 +2,11 @@ package io.intarsia.cli.command.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.cli.Run;
 import io.intarsia.cli.command.servers.DisturbedMigration.Case;
 import io.intarsia.cli.command.servers.DisturbedMigration.Fault;
 import io.intarsia.cli.command.servers.DisturbedMigration.Step;
+import io.intarsia.cli.command.servers.HostLosses.Prelude;
 import io.intarsia.cli.command.servers.Incidents.Incident;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.live.move.MoveTiming;
@@ -16,17 +18,19 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A random history of a VM with two disks on three nodes, in which {@link Incidents} occur between
- * {@link DisturbedMigration}s. No flushed write may be undone, except by the death of the host that
- * has not committed it. The disks must then be those of one instant. No copy of the VM may write.
+ * A random history of a VM on three nodes, in which {@link Incidents} and {@link HostLosses} occur
+ * between {@link DisturbedMigration}s. No flushed write may be undone on any disk, which makes them
+ * crash-consistent. No copy of the VM may write.
  *
- * <p>By default, each fault occurs once in each step, and each incident once. {@code
- * -Dintarsia.runs} sets the number of disturbed migrations instead, each after an incident. {@code
- * -Dintarsia.events} selects incidents and faults with a regular expression.
+ * <p>By default, the VM has two disks, each fault occurs once in each step, and each incident once.
+ * {@code -Dintarsia.runs} sets the number of disturbed migrations instead, each after the loss of a
+ * host and an incident, for a VM with two disks and then for one with a single disk. {@code
+ * -Dintarsia.events} selects among all three kinds of event with a regular expression.
  */
 @Tag("daemon")
 @Tag("slow")
@@ -34,33 +38,47 @@ class HandOverSimulationTest {
   private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final String EVENTS = System.getProperty("intarsia.events", ".*");
+  private static final int RUNS = Integer.getInteger("intarsia.runs", LONG ? 100 : 0);
 
   private final Random random = new Random(SEED);
 
-  @Test
-  void keepsOneWriterAndEveryWrite(@TempDir Path home) throws Exception {
+  static List<List<String>> vms() {
+    return RUNS > 0 ? List.of(TwoNodes.DISKS, List.of("data")) : List.of(TwoNodes.DISKS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("vms")
+  void keepsOneWriterAndEveryWrite(List<String> disks, @TempDir Path home) throws Exception {
     System.out.println("seed " + SEED);
     try (TestCluster cluster = new TestCluster();
         TwoNodes nodes = new TwoNodes(cluster, home, MoveTiming.DEFAULT.inUse());
         SimulatedNode third = nodes.addNode("third")) {
-      Incidents history = new Incidents(nodes, List.of(nodes.first, nodes.second, third), random);
+      Incidents history =
+          new Incidents(nodes, List.of(nodes.first, nodes.second, third), disks, random);
+      HostLosses losses = new HostLosses(cluster, history, random);
       List<Incident> incidents = selected(Incident.values());
       List<Case> cases = cases();
       Iterator<Incident> nextIncident = shuffled(incidents);
       Iterator<Case> nextCase = shuffled(cases);
-      int runs = Integer.getInteger("intarsia.runs", LONG ? 200 : cases.size());
-      int period = runs == cases.size() ? Math.max(1, runs / incidents.size()) : 1;
+      Iterator<Prelude> nextPrelude =
+          shuffled(RUNS > 0 ? selected(Prelude.values()) : List.of(Prelude.FENCED_WRITER));
+      int runs = RUNS > 0 ? RUNS : cases.size();
+      int period = RUNS > 0 ? 1 : Math.max(1, runs / incidents.size());
       for (int run = 1; run <= runs; run++) {
+        if (RUNS > 0 || run == runs) {
+          losses.run(nextPrelude.next());
+        }
         SimulatedNode target =
             run % period == 0 ? history.run(nextIncident.next()) : history.otherHost();
         new DisturbedMigration(cluster, history, target, nextCase.next(), random).run();
         history.resumeCopies();
         history.guest.vm().assertHas(nodes.copies);
         System.out.printf(
-            "%d migrations, %d flushed writes%n", history.migrations, history.guest.completed());
+            "%d migrations, %d writes%n", history.migrations, history.guest.completed());
       }
       history.guest.vm().close();
-      assertThat(nodes.run(nodes.first, "verify").status()).isZero();
+      Run verify = nodes.run(nodes.first, "verify");
+      assertThat(verify.status()).as(verify.text() + verify.err()).isZero();
     }
   }
 

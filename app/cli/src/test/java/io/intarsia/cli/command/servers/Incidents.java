@@ -3,9 +3,11 @@ package io.intarsia.cli.command.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.cli.Polling;
-import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
@@ -16,6 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * What happens to a VM between its {@link DisturbedMigration}s. Each incident begins and ends with
@@ -52,17 +56,18 @@ final class Incidents {
   private final Random random;
   private final List<SimulatedVm> copies = new ArrayList<>();
 
-  Incidents(TwoNodes nodes, List<SimulatedNode> hosts, Random random) throws IOException {
+  Incidents(TwoNodes nodes, List<SimulatedNode> hosts, List<String> disks, Random random)
+      throws IOException {
     this.nodes = nodes;
     this.hosts = hosts;
     this.random = random;
-    this.guest = new SimulatedGuest(nodes, random.nextLong());
+    this.guest = new SimulatedGuest(nodes, disks, random.nextLong());
   }
 
   /** Returns the host to which the VM is to migrate next. */
   SimulatedNode run(Incident incident) throws Exception {
     System.out.println(incident);
-    String disk = TwoNodes.DISKS.get(random.nextInt(2));
+    String disk = anyDisk();
     SimulatedNode other = otherHost();
     switch (incident) {
       case KILLED_CLIENT -> killClient(other, disk);
@@ -75,6 +80,10 @@ final class Incidents {
       case DEAD_HOST -> killHost(disk, other);
     }
     return incident == Incident.KILLED_CLIENT ? other : otherHost();
+  }
+
+  String anyDisk() {
+    return guest.disks.get(random.nextInt(guest.disks.size()));
   }
 
   SimulatedNode otherHost() {
@@ -94,7 +103,7 @@ final class Incidents {
     List<SimulatedVm> started = new ArrayList<>();
     Polling.eventually(() -> {
       try {
-        return started.add(new SimulatedVm(host, TwoNodes.DISKS));
+        return started.add(new SimulatedVm(host, guest.disks));
       } catch (LibraryException e) {
         System.out.println("a VM did not start: " + e.getMessage());
         return false;
@@ -103,27 +112,41 @@ final class Incidents {
     return started.getFirst();
   }
 
-  /** Like libvirt, resumes the destination before it ends the source. */
-  void switchTo(SimulatedVm next, boolean resumes) throws IOException {
+  /**
+   * Like libvirt, resumes the destination before it ends the source. That may not finish while the
+   * source's node is cut off.
+   */
+  Future<?> switchTo(SimulatedVm next, boolean resumes) throws IOException {
     SimulatedVm previous = guest.vm();
+    guest.flush();
     guest.moveTo(next);
     if (resumes) {
       guest.resume();
     }
-    previous.close();
     migrations++;
+    return inBackground(previous::close);
+  }
+
+  static Future<?> inBackground(IoAction action) {
+    FutureTask<Boolean> task =
+        new FutureTask<>(() -> {
+          action.run();
+          return true;
+        });
+    Thread.ofPlatform().daemon().start(task);
+    return task;
   }
 
   /** Until the former hosts know of the move, a slow database makes them refuse a migration. */
   void awaitDisks() throws IOException {
     SimulatedNode home = guest.vm().host;
-    Polling.eventually(() -> guest.hasFailed() || home.hasDisks());
+    Polling.eventually(() -> guest.hasFailed() || hasDisks(home));
     for (SimulatedNode host : hosts) {
       Polling.eventually(() ->
           guest.hasFailed()
               || host.equals(home)
               || host.running().isDead
-              || Collections.disjoint(host.liveImagesHere(), TwoNodes.DISKS));
+              || Collections.disjoint(host.liveImagesHere(), guest.disks));
     }
   }
 
@@ -146,7 +169,7 @@ final class Incidents {
   /** Resumes the paused copies, which must still be unable to write, and ends some of them. */
   void resumeCopies() throws IOException {
     for (SimulatedVm copy : List.copyOf(copies)) {
-      for (String disk : TwoNodes.DISKS) {
+      for (String disk : guest.disks) {
         assertThatThrownBy(
                 () -> copy.write(disk, SimulatedGuest.QUIET_BLOCK, -1, nodes.copy(disk).clone()),
                 "a copy of the VM has written to %s",
@@ -162,19 +185,19 @@ final class Incidents {
 
   private void migrateBesideIdleCopy(SimulatedNode host) throws Exception {
     try (SimulatedVm _ = start(host)) {
-      assertThatThrownBy(() -> new SimulatedVm(otherHost(), TwoNodes.DISKS))
+      assertThatThrownBy(() -> new SimulatedVm(otherHost(), guest.disks))
           .hasMessageContaining("already waiting");
       guest.work();
     }
   }
 
   private void migrateTwice(SimulatedNode first) throws Exception {
-    switchTo(start(first), false);
+    switchTo(start(first), false).get();
     SimulatedVm last = start(otherHost());
     if (random.nextBoolean()) {
       guest.work();
     }
-    switchTo(last, false);
+    switchTo(last, false).get();
     guest.work();
     awaitDisks();
   }
@@ -186,8 +209,9 @@ final class Incidents {
   }
 
   private void shutDown() throws IOException {
+    guest.flush();
     guest.vm().close();
-    for (String disk : TwoNodes.DISKS) {
+    for (String disk : guest.disks) {
       Polling.eventually(() -> images().find(disk).usedBy() == null);
     }
   }
@@ -209,19 +233,16 @@ final class Incidents {
   }
 
   private void boot(SimulatedNode host) throws Exception {
-    int shutDown = guest.completed();
     guest.moveTo(start(host));
     guest.work();
     awaitDisks();
-    Polling.eventually(
-        () -> !LibraryServices.of(host.running().library).liveRecords().groups().isEmpty());
-    guest.setCommitted(shutDown);
+    LiveRecords records = host.running().library.liveRecords();
+    Polling.eventually(() -> guest.disks.size() == 1 || !records.groups().isEmpty());
   }
 
   private void killHost(String disk, SimulatedNode next) throws Exception {
     guest.work();
-    images().commitPrivately(TwoNodes.DISKS); // as an automatic commit does
-    guest.setCommitted(guest.completed());
+    images().commitPrivately(guest.disks); // as an automatic commit does
     guest.work();
     images().commit(disk, "saved", null, Progress.none());
     guest.work();
@@ -230,29 +251,68 @@ final class Incidents {
     recover(guest.vm().host, next);
   }
 
-  /** Resumes the VM on another host. The dead one then returns, and discards its writes. */
+  /** Resumes the VM on another host. The dead one then returns, or is replaced. */
   void recover(SimulatedNode dead, SimulatedNode next) throws Exception {
+    takeOver(dead, next);
+    if (random.nextBoolean()) {
+      replace(dead);
+      return;
+    }
+    dead.restart();
+    awaitDisks();
+    for (String name : dead.liveImagesHere()) {
+      discardLeftover(dead, name);
+    }
+    assertThat(hasDisks(next)).isTrue();
+  }
+
+  void takeOver(SimulatedNode dead, SimulatedNode next) throws Exception {
     nodes.declareDead(dead);
+    resumeOn(next);
+  }
+
+  /** Takes the disks from a host that counts as gone, and boots the guest. */
+  void resumeOn(SimulatedNode next) throws IOException {
     Polling.eventually(() -> {
-      for (String disk : TwoNodes.DISKS) {
+      for (String disk : guest.disks) {
         try {
           next.running().images.takeOver(disk);
         } catch (IOException e) {
           System.out.println("takeover: " + e.getMessage());
         }
       }
-      return next.hasDisks();
+      return hasDisks(next);
     });
     guest.recoverOn(start(next));
-    dead.restart();
-    awaitDisks();
-    for (String name : dead.liveImagesHere()) {
-      try {
-        dead.running().images.forceDiscard(name);
-      } catch (LibraryException e) {
-        System.out.println("discard: " + e.getMessage()); // its node may be doing the same
+  }
+
+  /** Replaces a dead host, whose disk is lost, and discards what the store knows of that. */
+  void replace(SimulatedNode dead) throws IOException {
+    for (SimulatedVm copy : copies) {
+      if (copy.host.equals(dead)) {
+        copy.kill();
       }
     }
-    assertThat(next.hasDisks()).isTrue();
+    copies.removeIf(SimulatedVm::hasEnded);
+    String id = dead.id();
+    dead.replace();
+    for (LiveRecord live : dead.running().library.liveRecords().list()) {
+      if (live.home() != null && live.home().id().equals(id)) {
+        discardLeftover(dead, live.name());
+      }
+    }
+    awaitDisks();
+  }
+
+  private static void discardLeftover(SimulatedNode host, String name) throws IOException {
+    try {
+      host.running().images.forceDiscard(name);
+    } catch (LibraryException e) {
+      System.out.println("discard: " + e.getMessage()); // its node may be doing the same
+    }
+  }
+
+  private boolean hasDisks(SimulatedNode host) throws IOException {
+    return host.liveImagesHere().containsAll(guest.disks);
   }
 }

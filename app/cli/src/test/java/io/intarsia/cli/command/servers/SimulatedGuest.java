@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.Polling;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The guest of a VM with two disks. Each step writes or zeroes a block of the next disk, flushes,
- * and checks a read. It moves from one {@link SimulatedVm} to the next.
+ * The guest of a VM. Each step writes or zeroes blocks of the next disk, usually flushes, and
+ * checks a read. It moves from one {@link SimulatedVm} to the next.
  */
 final class SimulatedGuest {
   /** Steps leave this block alone, so that they cannot hide a wrong write to it. */
@@ -26,41 +25,39 @@ final class SimulatedGuest {
 
   private static final int BYTES = SimulatedVm.BLOCK_BYTES;
 
+  /** Enough for the journal to use the bucket. */
+  private static final int LARGE_BLOCKS = 140;
+
+  final List<String> disks;
+
+  /** Off during migrations, which would spend their time slowing the guest. */
+  volatile boolean hasLargeWrites;
+
   private final TwoNodes nodes;
   private final Random random;
   private final Map<String, Long> sizes = new HashMap<>();
-
-  /** The disks before the first of the {@link #steps}. No failure may take them further back. */
-  private final Map<String, byte[]> committed = new HashMap<>();
-
-  private final List<Step> steps = new ArrayList<>();
+  private final Map<String, GuestWrites> writes = new HashMap<>();
   private volatile int completed;
   private volatile boolean isPaused = true;
   private Future<?> running = CompletableFuture.completedFuture(true);
   private SimulatedVm vm;
 
-  private record Step(int number, String disk, int block, int value) {
-    void apply(Map<String, byte[]> disks) {
-      byte[] bytes = Objects.requireNonNull(disks.get(disk));
-      System.arraycopy(SimulatedVm.block(value), 0, bytes, block * BYTES, BYTES);
-    }
-  }
-
-  SimulatedGuest(TwoNodes nodes, long seed) throws IOException {
+  SimulatedGuest(TwoNodes nodes, List<String> disks, long seed) throws IOException {
     this.nodes = nodes;
+    this.disks = disks;
     this.random = new Random(seed);
-    this.vm = new SimulatedVm(nodes.first, TwoNodes.DISKS);
-    nodes.copies.forEach((disk, bytes) -> {
-      committed.put(disk, bytes.clone());
-      sizes.put(disk, (long) bytes.length);
-    });
+    this.vm = new SimulatedVm(nodes.first, disks);
+    for (String disk : disks) {
+      writes.put(disk, new GuestWrites(nodes.copy(disk)));
+      sizes.put(disk, (long) nodes.copy(disk).length);
+    }
   }
 
   SimulatedVm vm() {
     return vm;
   }
 
-  /** The number of the last step that was flushed. */
+  /** The number of writes. */
   int completed() {
     return completed;
   }
@@ -68,7 +65,7 @@ final class SimulatedGuest {
   /** The guest must be paused. */
   void moveTo(SimulatedVm next) throws IOException {
     vm = next;
-    for (String disk : TwoNodes.DISKS) {
+    for (String disk : disks) {
       assertThat(vm.size(disk)).as("the size of %s", disk).isEqualTo(sizes.get(disk));
     }
   }
@@ -88,8 +85,14 @@ final class SimulatedGuest {
   private boolean run() throws IOException, InterruptedException {
     try {
       while (!isPaused) {
-        String disk = TwoNodes.DISKS.get(completed % 2);
-        write(disk, random.nextInt(QUIET_BLOCK));
+        String disk = disks.get(completed % disks.size());
+        int blocks = hasLargeWrites && random.nextInt(5) == 0 ? LARGE_BLOCKS : 1;
+        int block = random.nextInt(QUIET_BLOCK + 1 - blocks);
+        boolean isForced = writesOf(disk).isFlushed() && random.nextInt(4) == 0;
+        write(disk, block, blocks, isForced);
+        if (random.nextInt(3) > 0) {
+          flush(disk);
+        }
         int at = random.nextInt(TwoNodes.BLOCKS - 8) * BYTES;
         assertThat(vm.read(disk, at, 8 * BYTES))
             .withFailMessage("wrong data after step %d, in %s near byte %d", completed, disk, at)
@@ -104,13 +107,48 @@ final class SimulatedGuest {
     return true;
   }
 
-  /** One step. Other threads may call this only while the guest is paused. */
+  /** Writes and flushes a block. Only while paused. */
   void write(String disk, int block) throws IOException {
+    writeWithoutFlush(disk, block);
+    flush(disk);
+  }
+
+  /** Only while paused. */
+  void writeWithoutFlush(String disk, int block) throws IOException {
+    write(disk, block, 1, false);
+  }
+
+  private void write(String disk, int block, int blocks, boolean isForced) throws IOException {
     int number = completed + 1;
-    Step step = new Step(number, disk, block, number % 7 == 0 ? 0 : number);
-    steps.add(step);
-    vm.write(disk, block, step.value, nodes.copy(disk));
+    byte[] bytes = new byte[blocks * BYTES];
+    if (number % 7 != 0) {
+      new Random(number).nextBytes(bytes);
+    }
+    writesOf(disk).add(block * BYTES, bytes);
+    vm.put(disk, block * BYTES, bytes, isForced);
+    System.arraycopy(bytes, 0, nodes.copy(disk), block * BYTES, bytes.length);
+    if (isForced) {
+      writesOf(disk).setFlushed();
+    }
     completed = number;
+  }
+
+  /** As QEMU does before it ends or migrates. Only while paused. */
+  void flush() throws IOException {
+    for (String disk : disks) {
+      flush(disk);
+    }
+  }
+
+  private void flush(String disk) throws IOException {
+    if (!writesOf(disk).isFlushed()) {
+      vm.flush(disk);
+      writesOf(disk).setFlushed();
+    }
+  }
+
+  private GuestWrites writesOf(String disk) {
+    return Objects.requireNonNull(writes.get(disk));
   }
 
   boolean hasFailed() {
@@ -123,7 +161,7 @@ final class SimulatedGuest {
     running.get(5, TimeUnit.MINUTES);
   }
 
-  /** Lets the guest write to both disks, and pauses it. */
+  /** Lets the guest write to all disks, and pauses it. */
   void work() throws Exception {
     int goal = completed + 4;
     if (isPaused) {
@@ -133,37 +171,14 @@ final class SimulatedGuest {
     pause();
   }
 
-  /** Notes that the steps up to this one must survive the death of a host. Only while paused. */
-  void setCommitted(int number) {
-    while (!steps.isEmpty() && steps.getFirst().number <= number) {
-      steps.removeFirst().apply(committed);
-    }
-  }
-
-  /** Boots from whatever a takeover has left, which must be the result of one of the steps. */
+  /** Boots from whatever a takeover has left, which must have every flushed write. */
   void recoverOn(SimulatedVm next) throws IOException {
     moveTo(next);
-    for (String disk : TwoNodes.DISKS) {
-      nodes.copies.put(disk, vm.read(disk, 0, nodes.copy(disk).length));
+    for (String disk : disks) {
+      byte[] found = vm.read(disk, 0, nodes.copy(disk).length);
+      writesOf(disk).assertSurvivedIn(disk, found);
+      nodes.copies.put(disk, found);
+      writes.put(disk, new GuestWrites(found));
     }
-    Map<String, String> matches = new HashMap<>();
-    for (String step = "the last commit"; ; ) {
-      List<String> equal =
-          TwoNodes.DISKS.stream()
-              .filter(disk -> Arrays.equals(committed.get(disk), nodes.copy(disk)))
-              .toList();
-      if (equal.equals(TwoNodes.DISKS)) {
-        break;
-      }
-      for (String disk : equal) {
-        matches.put(disk, step);
-      }
-      assertThat(steps)
-          .withFailMessage("no step has both disks' contents; they are those of %s", matches)
-          .isNotEmpty();
-      step = "step " + steps.getFirst().number;
-      steps.removeFirst().apply(committed);
-    }
-    steps.clear();
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command.servers;
 
 import io.intarsia.bytes.IoSupplier;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.GatedDriver;
 import io.intarsia.cluster.TestCluster;
@@ -10,6 +11,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.live.JournalWatch;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveWatch;
 import io.intarsia.live.client.ClientFile;
@@ -126,6 +128,7 @@ final class SimulatedNode implements AutoCloseable {
       clients =
           new ClientRecords(ServedLiveImage.clientDirectory(library), SimulatedNode.this::log);
       images = new LiveImages(library);
+      JournalWatch.serve(images, SimulatedNode.this::log);
       disks =
           new NodeDisks(
               library, images, this::call, clients, true, timing, SimulatedNode.this::log);
@@ -258,6 +261,20 @@ final class SimulatedNode implements AutoCloseable {
   /** The node must be stopped. */
   void loseCache() throws IOException {
     Files.move(settings.directory().resolve("cache"), file.resolveSibling("lost-cache"));
+  }
+
+  /** Starts a new host in place of this one, with an empty disk. */
+  void replace() throws IOException {
+    stop();
+    FileTrees.delete(settings.directory());
+    gate = _ -> true;
+    gateReplies(_ -> true);
+    running = new Running();
+  }
+
+  /** Shows each executed statement to a gate, which may drop its reply. */
+  void gateReplies(Predicate<String> replies) {
+    driver.replies = replies;
   }
 
   String id() {

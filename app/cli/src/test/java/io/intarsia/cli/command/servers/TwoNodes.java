@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 /** Two nodes, and a VM's disks on the first: a clone, and one that was created empty. */
 final class TwoNodes implements AutoCloseable {
   static final List<String> DISKS = List.of("data", "vm");
-  static final int BLOCKS = 128;
+  static final int BLOCKS = 160;
 
   final SimulatedNode first;
   final SimulatedNode second;
+  final String store;
 
   /** What the disks must contain. */
   final Map<String, byte[]> copies = new HashMap<>();
 
   private final TestCluster cluster;
   private final Duration inUse;
-  private final String store;
   private final Path home;
 
   TwoNodes(TestCluster cluster, Path home) throws IOException, SQLException {
