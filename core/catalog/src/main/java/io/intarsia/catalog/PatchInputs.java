@@ -1,7 +1,8 @@
 package io.intarsia.catalog;
 
 /**
- * What an attempt of {@code patch} applies to the default version.
+ * What an attempt of {@code patch} applies to the default version. Where {@code --run} or {@code
+ * --security} is in effect, both values are digests that also cover those options.
  *
  * @param attempt the attempt's ID, which is unique in its image
  * @param source the ID of the new base or download; empty if there is none

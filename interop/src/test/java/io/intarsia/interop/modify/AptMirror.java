@@ -73,6 +73,14 @@ final class AptMirror implements AutoCloseable {
             .formatted(name, version, String.join("\n", fields), script));
   }
 
+  /** Creates a suite with the component {@code main}, and the packages that exist so far. */
+  void copyToSuite(String suite) {
+    Tool.script(
+        directory,
+        "to=mirror/dists/%s/main/binary-$(dpkg --print-architecture); mkdir -p $to; cp mirror/Packages $to"
+            .formatted(suite));
+  }
+
   /** Adds {@code linux-image-6.1.0-N-amd64} and {@code linux-image-amd64}, both in version N. */
   void publishKernel(int number) {
     String release = "6.1.0-" + number + "-amd64";

@@ -51,6 +51,7 @@ class PackageUpdateTest {
   private final Cli cli;
   private final AptMirror mirror;
   private final Set<String> withdrawn = new HashSet<>();
+  private boolean isSecurityOnly;
   private Duration timeout = Duration.ofMinutes(10);
 
   PackageUpdateTest(@TempDir Path directory) throws IOException {
@@ -324,6 +325,59 @@ class PackageUpdateTest {
   }
 
   @Test
+  void aptInstallsOnlySecurityUpdatesAndWhatTheyNeed() throws IOException {
+    for (String name : List.of("ssl", "library", "held", "game", "stuck")) {
+      mirror.publish(name, "1");
+    }
+    mirror.publish("ssl", "2", "Depends: library (>= 2)");
+    mirror.publish("held", "2");
+    mirror.copyToSuite("stable-security");
+    mirror.publish("library", "2");
+    mirror.publish("game", "2");
+    mirror.publish("game", "3", "Depends: levels");
+    mirror.publish("levels", "1");
+    mirror.publish("stuck", "2", "Depends: missing");
+    checkIn(
+        "echo held hold | dpkg --root=$PWD --set-selections",
+        "ssl_1 library_1 held_1 game_1 stuck_1");
+    isSecurityOnly = true;
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("but the image has none");
+
+    String source = "deb [trusted=yes] http://" + mirror.address() + "/ stable-security main";
+    cli.good("edit", "base", "--", "sh", "-c", "echo '" + source + "' >>etc/apt/sources.list");
+    UpdateResult result = update("base", true);
+    assertThat(result.pending()).containsExactly("library 2", "ssl 2");
+    assertThat(result.omissions()).isEmpty();
+    assertThat(AptMirror.installed(cli, "base@3"))
+        .containsExactly("game 1", "held 1", "library 2", "ssl 2", "stuck 1");
+    assertThat(update("base", true).pending()).isEmpty();
+  }
+
+  @Test
+  void dnfInstallsOnlySecurityUpdates() throws IOException {
+    checkInWithDnf(
+        """
+        for each in ssl game; do define $each OLD 1-1; define $each NEW 2-1; done
+        build
+        setup tree ssl.OLD game.OLD
+        offer /srv packages/*.NEW.rpm
+        cp -a tree/srv tree/plain
+        echo '<updates><update type="security"><id>SA-1</id><pkglist><collection><package name="ssl"
+          epoch="0" version="2" release="1" arch="x86_64"/></collection></pkglist></update></updates>' >updateinfo.xml
+        modifyrepo_c updateinfo.xml tree/srv/repodata
+        repository /srv
+        """);
+    isSecurityOnly = true;
+    UpdateResult result = update("base", true);
+    assertThat(result.pending()).containsExactly("ssl 2-1");
+    assertThat(result.omissions()).isEmpty();
+    assertThat(AptMirror.installed(cli, "base@2")).containsExactly("game 1-1", "ssl 2-1");
+
+    cli.good("edit", "base", "--", "sh", "-c", "rm -r srv; mv plain srv");
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("but the image has none");
+  }
+
+  @Test
   void aPhasedUpdateWaitsUnlessTheImageAsksForIt() throws IOException {
     for (String name : List.of("plain", "stopped")) {
       mirror.publish(name, "1");
@@ -533,6 +587,7 @@ class PackageUpdateTest {
     UpdateRequest request =
         new UpdateRequest(
             withdrawn::contains,
+            isSecurityOnly,
             _ -> Optional.of(new CommitRequest(null, "update", null, false)).filter(_ -> proceeds),
             timeout);
     try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));

@@ -61,6 +61,30 @@ class PatchCommandTest {
   }
 
   @Test
+  void runReappliesASettingThatAnUpdateUndoes() {
+    String reset = "printf '#!/bin/sh\\necho open >/etc/mode\\n' >DEBIAN/postinst";
+    mirror.publish("app", "1");
+    cli.good("checkin", mirror.disk("base", "echo open >etc/mode", "app_1"), "base");
+    cli.good("edit", "base", "--", "sh", "-c", "echo closed >etc/mode");
+    cli.good("edit", "base", "--as", "web", "--", "touch", "etc/web");
+    mirror.publishWith(reset + "; chmod +x DEBIAN/postinst", "app", "2");
+    String options = "--derived-from base --no-boot --run ";
+
+    assertThat(patch(1, options + "false", "rejected", "blocked").at("/0/reason").asString())
+        .contains("--run failed with exit status 1");
+    assertThat(patch(1, options + "true", "rejected", "blocked").at("/0/reason").asString())
+        .contains("conflicts in /etc/mode");
+    String harden = options + "echo\tclosed>/etc/mode;cat\t/proc/sys/kernel/random/uuid>/etc/seal";
+    patch(0, harden, "released", "released");
+    patch(0, harden, "current", "current");
+
+    mirror.publish("app", "3");
+    patch(0, harden, "released", "released");
+    assertThat(cli.good("cat", "web:/etc/mode")).asString().isEqualTo("closed\n");
+    assertThat(cli.good("cat", "web:/etc/seal")).isNotEqualTo(cli.good("cat", "base:/etc/seal"));
+  }
+
+  @Test
   void takesAFamilyThroughAKernelUpdateAndPairedPackages() {
     for (int version = 1; version <= 2; version++) {
       mirror.publishKernel(8 + version);

@@ -145,6 +145,34 @@ class PatchRunTest {
     return results;
   }
 
+  private String patchAndRun(String command) throws IOException {
+    return patch(
+        new PatchOptions(false, false, false, true, true, null, null, command, false),
+        List.of(BASE, "db"));
+  }
+
+  @Test
+  void theCommandRunsOnceAfterEachUpdateOrRebase() throws IOException {
+    assertThat(patchAndRun("stamp")).isEqualTo("current current");
+    assertThat(world.commands).isZero();
+
+    world.upstream++;
+    assertThat(patchAndRun("false")).isEqualTo("rejected blocked");
+    assertThat(patchAndRun("false")).isEqualTo("rejected blocked");
+    assertThat(world.commands).isEqualTo(1);
+
+    assertThat(patchAndRun("stamp")).isEqualTo("released released");
+    assertThat(world.read(defaultOf(BASE))).containsEntry("stamp", 1);
+    assertThat(world.commands).isEqualTo(3);
+
+    publish("db");
+    assertThat(patchAndRun("false")).isEqualTo("current rejected");
+    assertThat(patchAndRun("false")).isEqualTo("current rejected");
+    assertThat(patchAndRun("true")).isEqualTo("current released");
+    assertThat(patchAndRun("stamp")).isEqualTo("current current");
+    assertThat(world.commands).isEqualTo(5);
+  }
+
   private VersionStatus status(String version) throws IOException {
     return library.show(ImageReference.parse(version)).summary().status();
   }

@@ -55,6 +55,7 @@ final class SimulatedOperations implements PatchOperations {
   private static final int DISK_BYTES = 4096;
 
   final Map<String, Integer> repository = new TreeMap<>();
+  int commands;
 
   /** Packages, as {@code NAME VERSION}, with which a system does not boot. */
   final Set<String> broken = new HashSet<>();
@@ -244,6 +245,24 @@ final class SimulatedOperations implements PatchOperations {
     packages.putAll(plan);
     return new Upgraded(
         changes, omissions, candidate(version.name(), version, packages, step.get()));
+  }
+
+  /** The command is the name of a package to increment, or {@code true} or {@code false}. */
+  @Override
+  public @Nullable ImageReference run(
+      ImageReference version, String command, PatchStep step, ProgramLog log) throws IOException {
+    commands++;
+    if (command.equals("false")) {
+      throw new BadChangeException("the command failed");
+    }
+    Map<String, Integer> packages = read(version);
+    packages.merge(command, 1, Integer::sum);
+    return command.equals("true") ? null : candidate(version.name(), version, packages, step);
+  }
+
+  @Override
+  public List<String> changed(List<String> paths, ImageReference before, ImageReference after) {
+    return List.of();
   }
 
   @Override

@@ -32,6 +32,7 @@ final class Attempt {
       new PatchInputs(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), "", "");
   private @Nullable VersionSummary tested;
   private boolean hasBegun;
+  private String shapingOptions = "";
 
   Attempt(ReleaseService releases, ImageReference from) {
     this.releases = releases;
@@ -53,15 +54,31 @@ final class Attempt {
 
   /** Sets the new base or download, or null for none. */
   void follow(@Nullable VersionSummary source) {
-    inputs = new PatchInputs(inputs.attempt(), source == null ? "" : source.id(), "");
+    inputs = new PatchInputs(inputs.attempt(), source == null ? "" : withOptions(source.id()), "");
   }
 
   void plan(List<String> changes) {
-    inputs =
-        new PatchInputs(
-            inputs.attempt(),
-            inputs.source(),
-            changes.isEmpty() ? "" : digest(String.join("\n", changes)));
+    setChanges(changes.isEmpty() ? "" : withOptions(digest(String.join("\n", changes))));
+  }
+
+  /** Sets the options that shape the result. With others, the same update is a new one. */
+  void use(PatchOptions options) {
+    shapingOptions =
+        (options.isSecurityOnly() ? "\0security" : "")
+            + (options.run() == null ? "" : "\0run " + options.run());
+  }
+
+  /** Distinguishes the result of {@code --run} from the version in which it runs. */
+  void planCommand() {
+    setChanges(digest(inputs.changes() + "\0ran"));
+  }
+
+  private String withOptions(String digest) {
+    return shapingOptions.isEmpty() ? digest : digest(digest + shapingOptions);
+  }
+
+  private void setChanges(String digest) {
+    inputs = new PatchInputs(inputs.attempt(), inputs.source(), digest);
   }
 
   void omit(List<Omission> more) {

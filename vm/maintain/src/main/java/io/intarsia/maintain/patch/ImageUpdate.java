@@ -57,6 +57,7 @@ final class ImageUpdate {
   }
 
   Verdict run() throws IOException {
+    attempt.use(options);
     if (!options.retries()) {
       rollbacks.add(history);
     }
@@ -98,7 +99,10 @@ final class ImageUpdate {
       return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
     }
     VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
-    return rebased.status().conflicts() == null ? upgrade(rebased) : Verdict.rejected(rebased);
+    boolean mayBeSettled = options.run() != null && rebased.removed() == null;
+    return rebased.status().conflicts() == null || mayBeSettled
+        ? upgrade(rebased)
+        : Verdict.rejected(rebased);
   }
 
   /** The latest download, if the default version is not built on it yet. */
@@ -169,9 +173,10 @@ final class ImageUpdate {
     VersionStatus status = VersionStatus.NONE;
     if (!conflicts.isEmpty()) {
       String reason = "it conflicts with its new base in " + ShortList.of(conflicts);
-      status =
-          VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null))
-              .with(VersionStatus.of(ReleaseState.REJECTED, reason));
+      status = VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null));
+      if (options.run() == null) {
+        status = status.with(VersionStatus.of(ReleaseState.REJECTED, reason));
+      }
     }
     return accounted(rebased.version(), status);
   }
@@ -209,7 +214,7 @@ final class ImageUpdate {
     }
     attempt.omit(upgraded.omissions());
     if (upgraded.version() != null) {
-      return testAndRelease(accounted(upgraded.version(), VersionStatus.NONE));
+      return complete(accounted(upgraded.version(), VersionStatus.NONE));
     }
     if (!changes.stream().allMatch(rollbacks::covers)) {
       return resume(version, changes);
@@ -257,7 +262,7 @@ final class ImageUpdate {
       String count = changes.size() + (changes.size() == 1 ? " package" : " packages");
       return Verdict.without(Result.PENDING, count + " would change: " + ShortList.of(changes));
     }
-    return testAndRelease(
+    return complete(
         candidate(version)
             .orElseThrow(
                 () -> new LibraryException("the package manager did not install the updates")));
@@ -302,7 +307,32 @@ final class ImageUpdate {
     }
     return options.isDryRun()
         ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released")
-        : testAndRelease(version);
+        : complete(version);
+  }
+
+  /** Runs the user's command in an updated version, unless an earlier run has, and goes on. */
+  private Verdict complete(VersionSummary updated) throws IOException {
+    String command = options.run();
+    if (command == null) {
+      return testAndRelease(updated);
+    }
+    attempt.planCommand();
+    Optional<Verdict> rejection = rejection();
+    Optional<VersionSummary> earlier = candidate(updated);
+    if (rejection.isPresent() || earlier.isPresent()) {
+      return rejection.isPresent() ? rejection.get() : testAndRelease(earlier.get());
+    }
+    List<VersionSummary> steps =
+        new ImageHistory(library, current)
+            .lineage(updated).stream()
+                .takeWhile(each -> each.version() != current.version())
+                .toList();
+    CommandStep.Outcome outcome = new CommandStep(gate, attempt).run(command, steps);
+    VersionSummary result =
+        outcome.version().equals(updated.reference())
+            ? record(outcome.version(), outcome.status())
+            : accounted(outcome.version(), outcome.status());
+    return outcome.status().conflicts() == null ? testAndRelease(result) : Verdict.rejected(result);
   }
 
   private Verdict testAndRelease(VersionSummary version) throws IOException {

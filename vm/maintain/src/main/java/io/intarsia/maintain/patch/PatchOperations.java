@@ -70,6 +70,15 @@ public interface PatchOperations {
       ProgramLog log)
       throws IOException;
 
+  /** Runs a shell command in a version, and returns the result; null if nothing was written. */
+  @Nullable ImageReference run(
+      ImageReference version, String command, VersionStatus.PatchStep step, ProgramLog log)
+      throws IOException;
+
+  /** Those of the paths in which two versions differ. */
+  List<String> changed(List<String> paths, ImageReference before, ImageReference after)
+      throws IOException;
+
   /** If a feed is unavailable, the scan is incomplete, and has that among its feed problems. */
   VersionScan scan(ImageReference version) throws IOException;
 

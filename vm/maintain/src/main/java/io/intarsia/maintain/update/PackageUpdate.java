@@ -157,7 +157,7 @@ public final class PackageUpdate {
       ImageReference version, UpdateScript script, UpdateRequest request, Progress progress)
       throws IOException {
     progress.begin("checking " + version + " for updates", -1);
-    script.plan(request.isWithdrawn());
+    script.plan(request.isWithdrawn(), request.isSecurityOnly());
     progress.end();
     return script.pending().isEmpty()
         ? null

@@ -44,7 +44,10 @@ final class UpdateScript {
   }
 
   /** Plans again without each withdrawn version, because an older one may then take its place. */
-  void plan(Predicate<String> isWithdrawn) throws IOException {
+  void plan(Predicate<String> isWithdrawn, boolean isSecurityOnly) throws IOException {
+    if (isSecurityOnly) {
+      Files.createFile(directory.files().resolve("security"));
+    }
     while (true) {
       pending.clear();
       omissions.clear();

@@ -1,5 +1,5 @@
 # The functions of update.sh for apt.
-# shellcheck shell=sh disable=SC2046,SC2086
+# shellcheck shell=sh disable=SC2046,SC2086,SC2154
 # shellcheck source=../rebase/dpkg/apt-unattended.sh
 . /run/packages/apt-unattended.sh
 {
@@ -12,16 +12,19 @@
 } >/run/apt.conf
 
 # The first pin that matches a version counts, so these come before the system's own.
-if test -s /run/packages/withdrawn; then
+apply_pins() {
+  cat /run/packages/withdrawn unwanted >excluded
+  test -s excluded || return 0
   preferences=/etc/apt/preferences
   eval "$(apt-config shell preferences Dir::Etc::preferences/f)"
   {
-    # shellcheck disable=SC2183
-    printf 'Package: %s\nPin: version %s\nPin-Priority: -1\n\n' $(cat /run/packages/withdrawn)
+    while read -r name version; do
+      printf 'Package: %s\nPin: version %s\nPin-Priority: -1\n\n' "$name" "$version"
+    done <excluded
     test ! -f "$preferences" || cat "$preferences"
   } >/run/preferences
   echo 'Dir::Etc::preferences "/run/preferences";' >>/run/apt.conf
-fi
+}
 
 installed() {
   dpkg-query -Wf '${db:Status-Status} ${Package} ${Version}\n' | sed -n 's/^installed //p'
@@ -88,7 +91,7 @@ kept_back() {
   apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
   sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' candidates | while read -r name old new; do
     if test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan ||
-      grep -qxF "${name%:*}" held; then
+      grep -qxF "${name%:*}" held || { test -n "$security" && ! grep -qxF "$name" insecure; }; then
       continue
     elif apt-cache -c /run/apt.conf show "$name=$new" | grep -qE '^Phased-Update-Percentage: [0-9]{1,2}$'; then
       echo "warn the update of $name waits for the end of its phased rollout"
@@ -112,7 +115,27 @@ ranks_sources() {
     grep -rqsiE --exclude='ubuntu-pro-*' '^Pin: *(release|origin)' /etc/apt/preferences /etc/apt/preferences.d
 }
 
+# Excludes the planned versions that no security update needs, and plans again. A package has a
+# security update if a suite such as bookworm-security or buster/updates has a newer version.
+plan_security() {
+  suite='^ +-?[0-9]+ [^ ]+ [^ ]*(-security|/updates)(/[^ ]*)? '
+  apt-cache -c /run/apt.conf policy | grep -qE "$suite" || test -s unreachable ||
+    { echo "--security needs a source with a suite such as bookworm-security, but the image has none" && return 1; }
+  apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
+  sed -En "/^[^ ]/{s/:\$//;h;}; /^ [*]{3} /{s/.*//;h;}; \\,$suite,{g;/./p;}" candidates >insecure
+  simulate needed install $(sed -n 's/^install \([^ ]*\) .*/\1/p' plan | grep -xFf insecure) || return
+  # Without the newest version of a package, apt may choose one in between.
+  while grep '^install ' plan | grep -vxFf needed >extra; do
+    sed 's/^install //' extra | grep -vxFf unwanted >added ||
+      { echo "apt would not leave out $(cat extra)" && return 1; }
+    cat added >>unwanted
+    apply_pins && simulate plan $method || return
+  done
+}
+
 plan() {
+  : >unwanted
+  apply_pins
   if ! refresh; then
     sources >reachable
     sources --no-release-info | grep -vxFf reachable >unreachable || return
@@ -128,6 +151,7 @@ plan() {
     simulate plan $method || return
   fi
   echo "$method" >method
+  test -z "$security" || plan_security || return
   cat plan >&3 && plan_kernels && kept_back >&3
 }
 
@@ -145,7 +169,7 @@ install_loaders() {
 }
 
 upgrade() {
-  apt $(cat method) 3>&- &&
+  apply_pins && apt $(cat method) 3>&- &&
     { test ! -s kernels || dpkg --purge $(cat kernels) 3>&-; } &&
     install_loaders &&
     ! dpkg --audit | grep .

@@ -1,5 +1,5 @@
 # The functions of update.sh for dnf 4 and 5.
-# shellcheck shell=sh disable=SC2046,SC3013
+# shellcheck shell=sh disable=SC2046,SC2086,SC2154,SC3013
 # shellcheck source=../rebase/rpm/rpm-boot.sh
 . /run/packages/rpm-boot.sh
 program=$(command -v dnf || command -v dnf5)
@@ -56,8 +56,8 @@ installed() {
 }
 
 # Prints NAME VERSION for each newer version that is not excluded. Plugins may print too.
-updates() {
-  run --quiet repoquery --upgrades --queryformat '= %{name} %{evr}\n' >answer &&
+updates() { # OPTION...
+  run --quiet repoquery --upgrades "$@" --queryformat '= %{name} %{evr}\n' >answer &&
     sed -n 's/^= //p' answer
 }
 
@@ -81,14 +81,14 @@ probe() {
 
 # Reports the updates that only the latest version of a frozen repository has.
 beyond_frozen() {
-  (release=latest && updates) >latest || { echo 'unreachable of the latest version' >&3 && return; }
+  (release=latest && updates $security) >latest || { echo 'unreachable of the latest version' >&3 && return; }
   grep -vxFf available latest | report frozen
 }
 
 # Prints those that an upgrade would install. Only a transaction honors version locks, and dnf fails
 # if one is declined. A transaction without such a version replaces obsolete packages.
 planned() {
-  run --assumeno --setopt=color=never upgrade >table && return
+  run --assumeno --setopt=color=never upgrade $security >table && return
   sed -nE 's/^ ([^ ]+) +[^ ]+ +(0:)?([0-9][^ ]*-[^ ]+) .*/\1 \3/p' table >rows
   grep -xFf available rows || grep . rows
 }
@@ -113,17 +113,24 @@ plan() {
   fi
   set -- /run/cache/dnf/*/repodata
   test -e "$1" || { echo 'the image has no package sources' && return 1; }
-  updates >available && planned >allowed && superseded >kernels || return
+  updates >available && cp available wanted || return
+  if test -n "$security"; then
+    updates --security >wanted || return
+    set -- /run/cache/dnf/*/repodata/*updateinfo*
+    test -e "$1" || test -s unreachable ||
+      { echo "--security needs a repository with advisories (updateinfo), but the image has none" && return 1; }
+  fi
+  planned >allowed && superseded >kernels || return
   sed 's/^/install /' allowed >&3
   sed 's/^/remove /' kernels >&3
   sed 's/ .*//' allowed >names
-  sed 's/ .*//' available | grep -vxFf names | report keep
+  sed 's/ .*//' wanted | grep -vxFf names | report keep
   test -z "$frozen" || beyond_frozen
 }
 
 upgrade() {
-  before_scriptlets && transact upgrade && superseded >kernels &&
+  before_scriptlets && transact upgrade $security && superseded >kernels &&
     { test ! -s kernels || transact remove $(cat kernels); } &&
-    after_scriptlets && updates >skipped || return
+    after_scriptlets && updates $security >skipped || return
   report keep <skipped
 }

@@ -1,6 +1,7 @@
 # Updates a system from its own repositories. The script $1 defines the functions plan, upgrade and
 # installed. The task $2 is plan, and then upgrade; the working directory is kept in between.
 # /run/packages/withdrawn lists what must not be installed, one per line: NAME VERSION.
+# If /run/packages/security exists, only security updates and what they need are installed or reported.
 #
 # The programs' output goes to standard error. The functions report on file descriptor 3:
 #   install NAME VERSION
@@ -11,9 +12,11 @@
 #   snap NAME
 #   warn TEXT
 #   unchanged             the upgrade has changed no package
-# shellcheck shell=sh source=/dev/null
+# shellcheck shell=sh source=/dev/null disable=SC2034
 exec 3>&1 >&2 </dev/null
 cd /run/cache || exit
+security=
+test ! -e /run/packages/security || security=--security
 . "/run/packages/$1"
 if test "$2" = plan; then
   for snap in /var/lib/snapd/snaps/*_*.snap /var/lib/snapd/seed/snaps/*_*.snap; do

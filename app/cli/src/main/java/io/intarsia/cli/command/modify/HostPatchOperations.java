@@ -25,12 +25,14 @@ import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
+import io.intarsia.maintain.rebase.changes.ChangedPaths;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
+import io.intarsia.maintain.update.UpdateCommand;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
 import io.intarsia.remote.download.Origin;
@@ -180,6 +182,7 @@ final class HostPatchOperations implements PatchOperations {
     var request =
         new UpdateRequest(
             isWithdrawn,
+            options.isSecurityOnly(),
             changes -> {
               String message = Counts.text(changes.size(), "package", "packages") + " updated";
               return begin
@@ -193,6 +196,24 @@ final class HostPatchOperations implements PatchOperations {
         result.pending(),
         result.omissions(),
         result.version() == null ? null : reference(result.version()));
+  }
+
+  @Override
+  public @Nullable ImageReference run(
+      ImageReference version, String command, VersionStatus.PatchStep step, ProgramLog log)
+      throws IOException {
+    program.hint("running the command of --run in " + version);
+    var commit = new CommitRequest(null, "changed by --run", null, true).withPatchStep(step);
+    CheckInResult result =
+        new UpdateCommand(command, bootTimeout)
+            .run(systems.withLog(log), version, commit, program.progress());
+    return result == null ? null : reference(result);
+  }
+
+  @Override
+  public List<String> changed(List<String> paths, ImageReference before, ImageReference after)
+      throws IOException {
+    return ChangedPaths.among(paths, library, before, after);
   }
 
   @Override

@@ -51,6 +51,13 @@ public final class PatchCommand extends DiskServingCommand {
       flag(
           "--retry",
           "Repeat updates that were rejected or withdrawn, and do not wait for a base image that failed in another run.");
+  private final Argument<Boolean> security =
+      flag("--security", "Install only security updates, and what they need.");
+  private final Argument<String> command =
+      option(
+          "--run",
+          "COMMAND",
+          "Run the shell command COMMAND in a chroot after each update, before the tests. Reject the version if it fails.");
   private final Argument<String> test =
       option(
           "--test",
@@ -67,7 +74,7 @@ public final class PatchCommand extends DiskServingCommand {
           "--timeout",
           "TIME",
           Durations::parseOrSeconds,
-          "How long to wait for each boot, and again for COMMAND. Default: 10m.");
+          "How long to wait for each boot, and again for each COMMAND. Default: 10m.");
   private final Argument<Severity> rejectFindings =
       option(
           "--reject-findings",
@@ -126,8 +133,8 @@ public final class PatchCommand extends DiskServingCommand {
             !noBoot.get(),
             test.orNull(),
             rejectFindings.orNull(),
-            null,
-            false);
+            command.orNull(),
+            security.get());
     List<PatchOutcome> outcomes;
     int status;
     try (LiveImages live = new LiveImages(library);
