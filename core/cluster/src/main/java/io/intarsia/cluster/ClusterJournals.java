@@ -5,7 +5,6 @@ import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.database.JournalRows;
 import io.intarsia.cluster.object.Bucket;
-import io.intarsia.library.progress.Position;
 import io.intarsia.store.session.Journals;
 import java.io.EOFException;
 import java.io.IOException;
