@@ -130,12 +130,8 @@ final class OtherHosts {
   }
 
   private static String takeoverHint(LiveRecord live) {
-    LiveRecord.Base base = live.base();
-    return base == null || state(live) == LiveRecord.State.OPEN
+    return live.base() == null || state(live) == LiveRecord.State.OPEN
         ? ""
-        : "; run 'intarsia takeover "
-            + live.name()
-            + "' to resume it on this host from "
-            + base.description();
+        : "; run 'intarsia takeover " + live.name() + "' to resume it on this host";
   }
 }
