@@ -13,6 +13,7 @@
 @param java.util.Map<Integer, io.intarsia.server.page.VersionChanges> changes
 @param VersionDownloads downloads
 @param io.intarsia.server.page.ImageOrigin origin
+@param io.intarsia.library.status.ImageOptions options
 @template.image(frame = frame, head = head, content = @`
 @template.state(frame = frame, marks = marks)
 <section class="panel" id="refresh">
@@ -23,6 +24,7 @@
 @if(head.mayWrite())<pre class="command">intarsia --store ${frame.server()} refresh ${head.image().name()}</pre>@endif
 @endif
 </section>
+@template.patch-options(options = options)
 @if(downloads != null)@template.downloads(downloads = downloads)@endif
 <table class="cards">
 <thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Changes</th><th scope="col">Checked in</th><th scope="col">Author</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Derived from</th></tr></thead>

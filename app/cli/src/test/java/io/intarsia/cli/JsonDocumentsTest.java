@@ -197,6 +197,7 @@ class JsonDocumentsTest {
         "{\"id\": \"CVE-1\", \"affected\": [{\"package\": {\"ecosystem\": \"Debian\","
             + " \"name\": \"dash\"}, \"versions\": [\"0.5.12-2\"]}]}";
     String file = Files.writeString(home.resolve("advisory.json"), advisory).toString();
+    run("patch --save", 0, "patch", "disk", "--save", "--firmware", "bios");
     run("patch", 1, "patch", "disk", "--no-boot", "--advisories", file);
     run("show", 0, "show", "disk");
     run("scan --advisories", 0, "scan", "disk", "derived", "--advisories", file);

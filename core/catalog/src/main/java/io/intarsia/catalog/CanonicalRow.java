@@ -95,6 +95,10 @@ public final class CanonicalRow {
     return new CanonicalRow("patch_attempt").add(image).add(id).add(recordNumber).add(value);
   }
 
+  public static CanonicalRow patchOptions(long image, String value) {
+    return new CanonicalRow("patch_options").add(image).add(value);
+  }
+
   public static CanonicalRow liveGroup(long live, long recordNumber) {
     return new CanonicalRow("live_group").add(live).add(recordNumber);
   }

@@ -137,6 +137,15 @@ public interface Catalog extends AutoCloseable {
   /** Up to {@code limit} attempts to patch an image, the last recorded first. */
   List<PatchAttempt> attempts(long imageId, long limit) throws CatalogException;
 
+  /** Whether options of {@code patch} were ever saved with any image. */
+  boolean hasSavedOptions() throws CatalogException;
+
+  /** An image's own options; null if none were ever saved. */
+  @Nullable SavedOptions savedOptions(long imageId) throws CatalogException;
+
+  /** The image from which the version that created an image was derived, or null. */
+  @Nullable Long firstParent(long imageId) throws CatalogException;
+
   /** See {@link CatalogChange.DefaultSet#isAutomatic}. False if the image is not pinned. */
   boolean isPinAutomatic(long imageId) throws CatalogException;
 

@@ -253,6 +253,9 @@ public sealed interface CatalogChange {
   /** An attempt of {@code patch} has begun or ended. */
   record AttemptRecorded(long imageId, PatchAttempt attempt) implements CatalogChange {}
 
+  /** Replaces the options of {@code patch} that are saved with an image. */
+  record OptionsSaved(long imageId, SavedOptions options) implements CatalogChange {}
+
   /** A live image is gone, and its name free. */
   record LiveDiscarded(long id) implements CatalogChange {}
 

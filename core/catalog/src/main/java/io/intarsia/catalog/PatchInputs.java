@@ -7,16 +7,20 @@ package io.intarsia.catalog;
  * @param attempt the attempt's ID, which is unique in its image
  * @param source the ID of the new base or download; empty if there is none
  * @param changes a digest of the package manager's plan; empty if there is none
+ * @param options a digest of the options that decide on the result; empty for the defaults
  */
-public record PatchInputs(String attempt, String source, String changes) {
+public record PatchInputs(String attempt, String source, String changes, String options) {
   public PatchInputs {
-    if (!attempt.matches("[0-9a-f]{16}") || !(source + changes).matches("[0-9a-f]{0,128}")) {
+    if (!attempt.matches("[0-9a-f]{16}")
+        || !(source + changes + options).matches("[0-9a-f]{0,192}")) {
       throw new IllegalArgumentException("the inputs of an attempt are malformed");
     }
   }
 
   /** Whether another attempt has applied the same. */
   public boolean repeats(PatchInputs other) {
-    return source.equals(other.source) && changes.equals(other.changes);
+    return source.equals(other.source)
+        && changes.equals(other.changes)
+        && options.equals(other.options);
   }
 }

@@ -143,6 +143,10 @@ public record VersionStatus(
       return new PatchStep(kind, from, changed, passed, inputs, true);
     }
 
+    public PatchStep withInputs(PatchInputs other) {
+      return new PatchStep(kind, from, packages, passed, other, isAccounted);
+    }
+
     public PatchStep withPassed(String tests) {
       return new PatchStep(kind, from, packages, tests, inputs, isAccounted);
     }

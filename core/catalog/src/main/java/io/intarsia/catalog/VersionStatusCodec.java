@@ -148,10 +148,11 @@ public final class VersionStatusCodec {
     out.writeUTF(inputs.attempt());
     out.writeUTF(inputs.source());
     out.writeUTF(inputs.changes());
+    out.writeUTF(inputs.options());
   }
 
   private static PatchInputs readInputs(DataInputStream in) throws IOException {
-    return new PatchInputs(in.readUTF(), in.readUTF(), in.readUTF());
+    return new PatchInputs(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
   }
 
   private static void writeOmissions(DataOutputStream out, List<Omission> omissions)

@@ -2,11 +2,18 @@ package io.intarsia.interop.modify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.PatchOption;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Kernel;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.library.status.ImageOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +32,14 @@ class PatchCommandTest {
         "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": "%3$s"}]}]}]}
       """;
 
+  private final Path store;
   private final Cli cli;
   private final AptMirror mirror;
   private final Path advisories;
 
   PatchCommandTest(@TempDir Path directory) throws IOException {
-    cli = Cli.create(directory.resolve("store"));
+    store = directory.resolve("store");
+    cli = Cli.create(store);
     mirror = new AptMirror(directory);
     advisories = Files.createDirectory(directory.resolve("osv"));
     Files.writeString(advisories.resolve("1.json"), ADVISORY.formatted("Debian:12", "linux", "10"));
@@ -82,6 +91,34 @@ class PatchCommandTest {
     patch(0, harden, "released", "released");
     assertThat(cli.good("cat", "web:/etc/mode")).asString().isEqualTo("closed\n");
     assertThat(cli.good("cat", "web:/etc/seal")).isNotEqualTo(cli.good("cat", "base:/etc/seal"));
+  }
+
+  @Test
+  void savedOptionsServeAllImagesAndKeepAnotherUsersCommandOffTheHost() throws IOException {
+    mirror.publish("app", "1");
+    String finding =
+        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}' >srv/node_modules/demo/package.json";
+    cli.good("checkin", mirror.disk("base", finding, "app_1"), "base");
+    cli.good("checkin", Files.write(store.resolveSibling("data"), new byte[4096]), "data");
+    cli.good("patch", "base", "--save", "--no-boot", "--reject-findings", "unknown");
+    mirror.publish("app", "2");
+    patch(1, "--all", "rejected", "unsupported");
+
+    Path accepted = Files.writeString(store.resolveSibling("accepted"), "TEST-demo");
+    cli.good("patch", "base", "--save", "--ignorefile", accepted);
+    Files.delete(accepted);
+    cli.good("patch", "data", "--save", "--exclude");
+    patch(0, "--all", "released");
+
+    cli.good("access", "base", "--grant", "anna.test:write");
+    try (LocalServices library = LocalServices.of(Libraries.open(store));
+        LocalServices anna = library.forUser(new Principal("anna.test", Set.of(), false))) {
+      var run = PatchOption.of(PatchOption.Kind.RUN, "touch /etc/anna");
+      anna.releases().saveOptions("base", new ImageOptions.Change(List.of(run), List.of(), null));
+    }
+    mirror.publish("app", "3");
+    assertThat(patch(1, "--all --backend host", "failed").at("/0/reason").asString())
+        .contains("the host's kernel must not open", "the user anna.test");
   }
 
   @Test

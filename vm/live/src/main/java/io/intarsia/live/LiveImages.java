@@ -270,6 +270,12 @@ public final class LiveImages implements LiveService {
    * it.
    */
   public void beginEdit(String name, ImageReference... merged) throws IOException {
+    beginEdit(name, VersionTrust.ADMINISTRATOR, merged);
+  }
+
+  /** The same for an edit whose commands were chosen by someone with at most this trust. */
+  public void beginEdit(String name, VersionTrust commands, ImageReference... merged)
+      throws IOException {
     LiveRecord live = records().find(name);
     edited.add(live.id());
     try (SharedDisk disk = (SharedDisk) open(name)) {
@@ -285,7 +291,7 @@ public final class LiveImages implements LiveService {
       for (ImageReference version : merged) {
         trust = trust.and(library.show(version).knownTrust());
       }
-      mark.write(trust, LiveSeal.of(library));
+      mark.write(trust.and(commands), LiveSeal.of(library));
     }
   }
 

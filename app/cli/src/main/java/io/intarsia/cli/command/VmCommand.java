@@ -55,7 +55,7 @@ public abstract class VmCommand extends LibraryCommand {
     return bytes;
   }
 
-  private static Firmware firmware(String text) {
+  public static Firmware firmware(String text) {
     return switch (text) {
       case "bios" -> Firmware.BIOS;
       case "uefi" -> Firmware.UEFI;

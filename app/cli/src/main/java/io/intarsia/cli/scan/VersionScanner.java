@@ -23,21 +23,20 @@ import java.util.List;
 public final class VersionScanner implements Closeable {
   private final Intarsia program;
   private final Advisories advisories;
-  private final FindingFilter filter;
 
   /**
    * @param advisories files or directories; empty to download the feeds that the versions need
    */
-  public VersionScanner(Intarsia program, List<Path> advisories, FindingFilter filter) {
+  public VersionScanner(Intarsia program, List<Path> advisories) {
     this.program = program;
     this.advisories = new Advisories(program, advisories);
-    this.filter = filter;
   }
 
   /**
    * Fails if a feed that this version needs is unavailable. Other versions can still be scanned.
    */
-  public VersionScan scan(LibraryServices library, ImageReference version) throws IOException {
+  public VersionScan scan(LibraryServices library, ImageReference version, FindingFilter filter)
+      throws IOException {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
@@ -60,10 +59,10 @@ public final class VersionScanner implements Closeable {
   }
 
   /** Like {@link #scan}, but an unavailable feed gives an incomplete scan without findings. */
-  public VersionScan scanDespiteOutage(LibraryServices library, ImageReference version)
-      throws IOException {
+  public VersionScan scanDespiteOutage(
+      LibraryServices library, ImageReference version, FindingFilter filter) throws IOException {
     try {
-      return scan(library, version);
+      return scan(library, version, filter);
     } catch (IOException e) {
       if (!advisories.isOutage(e) || Thread.currentThread().isInterrupted()) {
         throw e;

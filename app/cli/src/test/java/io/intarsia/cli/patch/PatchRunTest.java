@@ -12,6 +12,8 @@ import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.PatchAttempt.Result;
+import io.intarsia.catalog.PatchOption;
+import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.notify.Alert;
@@ -24,11 +26,11 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.maintain.patch.Family;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
 import io.intarsia.maintain.patch.PatchRun;
-import io.intarsia.packages.advisory.Severity;
 import io.intarsia.server.alert.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PatchRunTest {
   private static final List<String> IMAGES = List.of(BASE, "web", "shop", "db");
   private static final PatchOptions DEFAULTS =
-      new PatchOptions(false, false, false, true, true, null, null, null, false);
+      new PatchOptions(false, false, false, true, ImageOptions.NONE);
 
   private final LibraryServices library;
   private final SimulatedOperations world;
@@ -145,10 +147,39 @@ class PatchRunTest {
     return results;
   }
 
+  private static PatchOptions with(Kind kind, String... values) {
+    var given = ImageOptions.NONE.overriddenBy(List.of(PatchOption.of(kind, values)));
+    return new PatchOptions(false, false, false, true, given);
+  }
+
+  private void save(String image, Kind kind, String... values) throws IOException {
+    var change = new ImageOptions.Change(List.of(PatchOption.of(kind, values)), List.of(), null);
+    library.releases().saveOptions(image, change);
+  }
+
+  @Test
+  void eachImageGetsItsSavedOptionsAndACorrectedTestIsTriedAtOnce() throws IOException {
+    save(BASE, Kind.TEST, "false");
+    save("web", Kind.NO_BOOT, PatchOption.YES);
+    world.upstream++;
+    assertThat(patch()).isEqualTo("rejected blocked blocked blocked");
+    assertThat(patchWithoutWork()).isEqualTo("rejected blocked blocked blocked");
+
+    save(BASE, Kind.TEST, "true");
+    save("db", Kind.TEST, "false");
+    assertThat(patch()).isEqualTo("released released released rejected");
+    assertThat(world.booted).map(ImageReference::name).containsExactly(BASE, BASE, "db");
+    assertThat(patchWithoutWork()).isEqualTo("current current current rejected");
+    assertThat(patch(with(Kind.TEST), IMAGES)).isEqualTo("current current current released");
+
+    publish("db");
+    assertThat(patch()).endsWith("rejected");
+    save("db", Kind.EXCLUDE, PatchOption.YES);
+    assertThat(alerts()).noneMatch(alert -> alert.kind() == Alert.Kind.PATCH);
+  }
+
   private String patchAndRun(String command) throws IOException {
-    return patch(
-        new PatchOptions(false, false, false, true, true, null, null, command, false),
-        List.of(BASE, "db"));
+    return patch(with(Kind.RUN, command), List.of(BASE, "db"));
   }
 
   @Test
@@ -195,9 +226,7 @@ class PatchRunTest {
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
     world.broken.clear();
-    assertThat(
-            patch(
-                new PatchOptions(false, false, true, true, true, null, null, null, false), IMAGES))
+    assertThat(patch(new PatchOptions(false, false, true, true, ImageOptions.NONE), IMAGES))
         .isEqualTo("current released released current");
     assertThat(status("web@1").problem()).isEmpty();
   }
@@ -224,7 +253,7 @@ class PatchRunTest {
     assertThat(run.hadFeedProblems()).isTrue();
     assertThat(alerts()).singleElement().asString().contains("db@2", "is stale", "upgrading.md");
 
-    var gated = new PatchOptions(false, false, false, true, true, null, Severity.HIGH, null, false);
+    var gated = with(Kind.REJECT_FINDINGS, "HIGH");
     publish("db");
     assertThat(patch(gated, IMAGES)).endsWith("failed");
     assertThat(status("db@2").problem()).contains("the feed is stale", "upgrading.md");
@@ -285,9 +314,7 @@ class PatchRunTest {
     assertThat(status("web").omissions()).containsExactly(new Omission(Cause.WITHDRAWN, "web 2"));
     assertThat(patchWithoutWork()).isEqualTo("current withdrawn withdrawn current");
 
-    patch(
-        new PatchOptions(false, false, true, true, true, null, null, null, false),
-        List.of("web", "shop"));
+    patch(new PatchOptions(false, false, true, true, ImageOptions.NONE), List.of("web", "shop"));
     assertThat(world.read(defaultOf("shop"))).containsEntry("web", 2);
     assertThat(patchWithoutWork()).isEqualTo("current current current current");
   }
@@ -394,16 +421,12 @@ class PatchRunTest {
     publish(BASE);
     publish("web");
     long records = library.log(null, null).getLast().record();
-    assertThat(
-            patch(
-                new PatchOptions(true, false, false, true, true, null, null, null, false), IMAGES))
+    assertThat(patch(new PatchOptions(true, false, false, true, ImageOptions.NONE), IMAGES))
         .isEqualTo("pending pending pending pending");
     library.describe("db", "next record");
     assertThat(library.log(null, null).getLast().record()).isEqualTo(records + 1);
 
-    assertThat(
-            patch(
-                new PatchOptions(false, true, false, true, true, null, null, null, false), IMAGES))
+    assertThat(patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), IMAGES))
         .isEqualTo("candidate candidate candidate candidate");
     assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
     assertThat(patchWithoutWork()).isEqualTo("released released released released");
@@ -436,7 +459,7 @@ class PatchRunTest {
   void discardsOnlyTheUsersOwnUnusedCandidates() throws IOException {
     publish("db");
     publish("shop");
-    patch(new PatchOptions(false, true, false, true, true, null, null, null, false), IMAGES);
+    patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), IMAGES);
     world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
     world.store(
         CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")),

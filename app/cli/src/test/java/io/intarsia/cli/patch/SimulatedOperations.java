@@ -1,5 +1,6 @@
 package io.intarsia.cli.patch;
 
+import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoFunction;
@@ -12,6 +13,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.maintain.agent.ProgramLog;
@@ -19,6 +21,7 @@ import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
+import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -250,7 +253,8 @@ final class SimulatedOperations implements PatchOperations {
   /** The command is the name of a package to increment, or {@code true} or {@code false}. */
   @Override
   public @Nullable ImageReference run(
-      ImageReference version, String command, PatchStep step, ProgramLog log) throws IOException {
+      ImageReference version, String command, VersionTrust trust, PatchStep step, ProgramLog log)
+      throws IOException {
     commands++;
     if (command.equals("false")) {
       throw new BadChangeException("the command failed");
@@ -266,7 +270,7 @@ final class SimulatedOperations implements PatchOperations {
   }
 
   @Override
-  public VersionScan scan(ImageReference version) throws IOException {
+  public VersionScan scan(ImageReference version, FindingFilter filter) throws IOException {
     List<String> found = lines(pending(read(version)));
     var counts =
         new VersionStatus.Scan(
@@ -282,7 +286,10 @@ final class SimulatedOperations implements PatchOperations {
 
   @Override
   public Booted boot(
-      @Nullable ImageReference previous, ImageReference version, @Nullable String test)
+      @Nullable ImageReference previous,
+      ImageReference version,
+      @Nullable String test,
+      @Nullable Firmware firmware)
       throws IOException {
     List<String> packages = lines(read(version));
     meanwhile.accept(version.name());
@@ -295,7 +302,7 @@ final class SimulatedOperations implements PatchOperations {
     booted.add(version);
     return new Booted(
         new VersionStatus.Boot(
-            Collections.disjoint(packages, broken)
+            Collections.disjoint(packages, broken) && !"false".equals(test)
                 ? VersionStatus.Boot.Result.PASSED
                 : VersionStatus.Boot.Result.FAILED,
             "simulated",

@@ -11,6 +11,7 @@ import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
@@ -39,10 +40,11 @@ public final class ShowCommand extends LibraryCommand {
     ImageSummary imageSummary = library.image(version.image());
     CloudVersion cloud =
         CloudVersion.find(library.inspection().cloudVersions(version.image()), version.version());
+    ImageOptions options = library.releases().options(version.image());
     warnOfUnlisted(library, details);
     printResult(
-        json -> ShowReport.json(json, details, software, imageSummary, cloud),
-        text -> ShowReport.text(text, details, software, imageSummary, cloud));
+        json -> ShowReport.json(json, details, software, imageSummary, options, cloud),
+        text -> ShowReport.text(text, details, software, imageSummary, options, cloud));
     return ExitStatus.DONE;
   }
 

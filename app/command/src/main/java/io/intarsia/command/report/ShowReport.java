@@ -14,6 +14,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.manifest.PlaceEntry.Area;
 import io.intarsia.library.manifest.PlaceEntry.Segment;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.library.view.ListedFile;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails;
@@ -40,6 +41,7 @@ public final class ShowReport {
       VersionDetails details,
       InstalledSoftware software,
       ImageSummary image,
+      ImageOptions options,
       @Nullable CloudVersion cloud) {
     VersionsReport.begin(json, details.summary());
     json.put("trusted", details.isTrusted())
@@ -85,6 +87,7 @@ public final class ShowReport {
     SoftwareReport.json(json, software);
     json.put("owner", image.owner());
     ImageText.json(json, image.details());
+    OptionsReport.json(json, options);
     json.endObject();
   }
 
@@ -156,6 +159,7 @@ public final class ShowReport {
       VersionDetails details,
       InstalledSoftware software,
       ImageSummary image,
+      ImageOptions options,
       @Nullable CloudVersion cloud)
       throws IOException {
     VersionSummary summary = details.summary();
@@ -166,6 +170,7 @@ public final class ShowReport {
             + (summary.isDefault() ? " (default)" : "")
             + (summary.isProtected() ? " (protected)" : ""));
     ImageText.text(text, WIDTH, image);
+    OptionsReport.text(text, WIDTH, "patch with", options);
     text.pair(WIDTH, "id", summary.id());
     if (summary.lost() > 0) {
       text.pair(

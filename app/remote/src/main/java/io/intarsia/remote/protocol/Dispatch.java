@@ -150,6 +150,7 @@ public final class Dispatch {
       case TRANSFER_FINISH -> result = transfer().finish(arg(), arg(), arg(), arg());
       case TRANSFER_FINISH_KEEPING_DEFAULT ->
           result = transfer().finishKeepingDefault(arg(), arg(), arg(), arg());
+      case TRANSFER_ADOPT_OPTIONS -> result = transfer().adoptOptions(arg(), arg());
       case TRANSFER_ADOPT -> result = transfer().adopt(arg(), booleanArg());
       case CONTENTS_POPULAR -> contents().popular(longArg(), arg(), arg());
       case CONTENTS_NEAR -> result = contents().near(arg(), arg());
@@ -185,6 +186,8 @@ public final class Dispatch {
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
       case RELEASE_IMAGES -> result = releases().changeable();
       case RELEASE_PRESERVED -> result = releases().preserved();
+      case RELEASE_OPTIONS -> result = releases().options(arg());
+      case RELEASE_SAVE_OPTIONS -> releases().saveOptions(arg(), arg());
       case RELEASE_BEGIN -> releases().requireRelease(arg());
       case RELEASE_HOLD -> result = releases().holdDefault(arg());
       case RELEASE_RECORD -> releases().record(arg());

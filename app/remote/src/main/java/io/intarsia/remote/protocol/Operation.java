@@ -110,6 +110,7 @@ public enum Operation {
   TRANSFER_FINISH(Transfer.class),
   TRANSFER_FINISH_KEEPING_DEFAULT(Transfer.class),
   TRANSFER_ADOPT(Transfer.class),
+  TRANSFER_ADOPT_OPTIONS(Transfer.class),
 
   CONTENTS_POPULAR(Contents.class),
   CONTENTS_NEAR(Contents.class),
@@ -148,6 +149,8 @@ public enum Operation {
   EDIT_FINISH(EditService.class),
   RELEASE_IMAGES(ReleaseService.class),
   RELEASE_PRESERVED(ReleaseService.class),
+  RELEASE_OPTIONS(ReleaseService.class),
+  RELEASE_SAVE_OPTIONS(ReleaseService.class),
   RELEASE_BEGIN(ReleaseService.class),
   RELEASE_HOLD(ReleaseService.class),
   RELEASE_RECORD(ReleaseService.class),

@@ -20,6 +20,7 @@ final class VersionsPage {
     String name = head.image().name();
     values.put("marks", ImageMarks.of(visit, List.of(name)).ofImage(name));
     values.put("versions", page);
+    values.put("options", visit.library().releases().options(name));
     values.put("changes", VersionChanges.of(visit, versions, page.items()));
     values.put("downloads", VersionDownloads.of(visit.library(), head));
     values.put("origin", ImageOrigin.of(visit.library(), head.image()));

@@ -89,6 +89,8 @@ record ChangeApplier(Database database) {
       case CatalogChange.AttemptRecorded recorded ->
           AttemptRows.put(
               database, requireImage(recorded.imageId()).id(), recordNumber, recorded.attempt());
+      case CatalogChange.OptionsSaved saved ->
+          OptionRows.put(database, requireImage(saved.imageId()).id(), saved.options());
       case ImageLocked locked -> lock(locked);
       case AccessChanged access ->
           DetailRows.grant(database, prepareDetails(access.imageId()), access.grants());

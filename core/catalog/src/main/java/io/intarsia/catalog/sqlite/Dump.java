@@ -50,7 +50,9 @@ final class Dump implements Catalog.RowCursor {
           new Table(
               Schema.ATTEMPTS,
               AttemptRows.SELECT + "ORDER BY image_id, id",
-              AttemptRows::readCanonical));
+              AttemptRows::readCanonical),
+          new Table(
+              Schema.ATTEMPTS, OptionRows.SELECT + "ORDER BY image_id", OptionRows::readCanonical));
 
   private final Database database;
   private int table;

@@ -34,6 +34,7 @@ final class Integrity {
     requireAbsentBefore(database, Schema.STATUSES, "version_status");
     requireAbsentBefore(database, Schema.GROUPS, "live_group");
     requireAbsentBefore(database, Schema.ATTEMPTS, "patch_attempt");
+    requireAbsentBefore(database, Schema.ATTEMPTS, "patch_options");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.

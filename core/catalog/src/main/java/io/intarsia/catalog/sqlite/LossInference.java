@@ -80,6 +80,7 @@ record LossInference(Database database, long number, Instant time) {
       case OwnerChanged changed -> on(changed.imageId(), change);
       case ImageDescribed described -> on(described.imageId(), change);
       case ImageLabeled labeled -> on(labeled.imageId(), change);
+      case CatalogChange.OptionsSaved saved -> on(saved.imageId(), change);
       case CatalogChange.AttemptRecorded recorded -> on(recorded.imageId(), change);
       case LiveCreated created -> {
         vacateLiveName(created.name());

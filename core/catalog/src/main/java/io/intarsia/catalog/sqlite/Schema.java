@@ -60,7 +60,7 @@ record Schema(String folder, List<String> migrations, int required) {
   /** The schema in which live images can be grouped and resized. */
   static final int GROUPS = 9;
 
-  /** The schema that has the attempts of {@code patch}. */
+  /** The schema that has the attempts and saved options of {@code patch}. */
   static final int ATTEMPTS = 10;
 
   enum State {

@@ -17,6 +17,7 @@ import io.intarsia.catalog.Neighbors;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Root;
+import io.intarsia.catalog.SavedOptions;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
@@ -257,6 +258,23 @@ final class SqliteCatalog implements Catalog {
   public synchronized List<PatchAttempt> attempts(long imageId, long limit)
       throws CatalogException {
     return AttemptRows.latest(database, imageId, limit);
+  }
+
+  @Override
+  public synchronized boolean hasSavedOptions() throws CatalogException {
+    return OptionRows.exist(database);
+  }
+
+  @Override
+  public synchronized @Nullable SavedOptions savedOptions(long imageId) throws CatalogException {
+    return OptionRows.find(database, imageId);
+  }
+
+  @Override
+  public synchronized @Nullable Long firstParent(long imageId) throws CatalogException {
+    Version first = Versions.first(database, imageId);
+    VersionId parent = first == null ? null : first.derivedFrom();
+    return parent == null ? null : parent.imageId();
   }
 
   @Override

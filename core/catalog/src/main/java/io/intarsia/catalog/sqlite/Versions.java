@@ -64,6 +64,17 @@ final class Versions {
     return found.isEmpty() ? null : found.getFirst();
   }
 
+  /** The version that created an image. A received version may have a lower number. */
+  static @Nullable Version first(Database database, long imageId) throws CatalogException {
+    List<Version> found =
+        select(
+            database,
+            "WHERE v.image_id = ? AND v.record_number = (SELECT MIN(record_number) FROM version WHERE image_id = ?)",
+            imageId,
+            imageId);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
   /** Each image's pinned default version, or else its newest. */
   static List<Version> defaults(Database database) throws CatalogException {
     List<Version> defaults = new ArrayList<>();

@@ -47,6 +47,12 @@ public interface ReleaseService {
    */
   Map<String, String> preserved() throws IOException;
 
+  /** The options of {@code patch} that are saved with an image, or that it inherits. */
+  ImageOptions options(String image) throws IOException;
+
+  /** Changes an image's own options. The user must be allowed to release its versions. */
+  void saveOptions(String image, ImageOptions.Change change) throws IOException;
+
   /** Throws unless the user may add a version to an image now, and release it. */
   void requireRelease(String image) throws IOException;
 

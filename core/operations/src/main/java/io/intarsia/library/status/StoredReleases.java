@@ -83,6 +83,21 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   }
 
   @Override
+  public ImageOptions options(String name) throws IOException {
+    return workspaces.call(workspace ->
+        workspace.read(catalog ->
+            new StoredOptions(workspace, catalog)
+                .of(VersionFinder.view(workspace.readable(catalog), name))));
+  }
+
+  @Override
+  public void saveOptions(String name, ImageOptions.Change change) throws IOException {
+    workspaces.run(workspace ->
+        workspace.commitAll(
+            null, catalog -> new StoredOptions(workspace, catalog).change(name, change)));
+  }
+
+  @Override
   public void requireRelease(String name) throws IOException {
     workspaces.run(workspace -> {
       workspace.requireWritable();

@@ -7,6 +7,7 @@ import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
@@ -161,7 +162,8 @@ public final class ClientCheckIn implements AutoCloseable {
           from == null ? List.of() : List.of(new SentVersion.Ancestor(from.id(), from.created()));
       return new Offer(
           sent.asCheckIn(List.copyOf(siblings), ancestors, trust),
-          known.stream().map(SentVersion::id).toList());
+          known.stream().map(SentVersion::id).toList(),
+          null);
     }
 
     @Override
@@ -220,6 +222,11 @@ public final class ClientCheckIn implements AutoCloseable {
 
     @Override
     public boolean adopt(ReplicatedImage image, boolean isNew) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean adoptOptions(String image, ImageOptions options) {
       throw new UnsupportedOperationException();
     }
   }

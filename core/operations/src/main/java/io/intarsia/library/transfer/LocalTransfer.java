@@ -14,6 +14,8 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.AutomaticRepair;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.software.VersionSoftware;
+import io.intarsia.library.status.ImageOptions;
+import io.intarsia.library.status.StoredOptions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -32,6 +34,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The transfer endpoint of a store that this process accesses directly. */
@@ -272,5 +275,19 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
     workspaces.permissions().requireAdministrator();
     ReplicatedDetails notes = new ReplicatedDetails(new ServiceFiles(workspaces));
     return workspaces.call(workspace -> new Replication(workspace, notes).adopt(image, isNew));
+  }
+
+  @Override
+  public boolean adoptOptions(String image, ImageOptions options) throws IOException {
+    AtomicBoolean isAdopted = new AtomicBoolean();
+    workspaces.run(workspace ->
+        workspace.commitAll(
+            null,
+            catalog -> {
+              var records = new StoredOptions(workspace, catalog).adopt(image, options);
+              isAdopted.set(records != null);
+              return records == null ? List.of() : records;
+            }));
+    return isAdopted.get();
   }
 }

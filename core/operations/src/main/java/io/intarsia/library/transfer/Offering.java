@@ -17,6 +17,7 @@ import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
+import io.intarsia.library.status.StoredOptions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -99,7 +100,10 @@ final class Offering {
             neighbors(order),
             ReceivedStatus.toSend(new ReleaseStates(catalog), image, version),
             trust());
-    return new Offer(sent, similar(nearest, ancestors, fileSystems));
+    return new Offer(
+        sent,
+        similar(nearest, ancestors, fileSystems),
+        new StoredOptions(workspace, catalog).toSend(image));
   }
 
   /** The name of another user may belong to somebody else at the receiver. */

@@ -77,13 +77,16 @@ public record PushAll(
     for (Pending next : missing) {
       String name = next.image.name();
       ImageReference version = new ImageReference(name, next.version.number());
-      listener.sent(new PushVersion(from, to, progress, limit).run(version, null));
+      listener.sent(new PushVersion(from, to, progress, limit).runAlone(version));
       if (!atDestination.containsKey(name) && createdImages.add(name)) {
         adopt(next.image.unlocked().withoutVersions(), true);
       }
     }
     List<String> kept = sendDetails(images);
     sendStatuses(images);
+    for (ReplicatedImage image : images) {
+      new PushVersion(from, to, progress, limit).sendOptions(image.name(), image.options());
+    }
     return kept;
   }
 
@@ -104,7 +107,7 @@ public record PushAll(
         VersionStatus other = known.get(version.created());
         if (own != null && other != null && !own.newerThan(other).equals(VersionStatus.NONE)) {
           new PushVersion(from, to, progress, limit)
-              .run(new ImageReference(image.name(), version.number()), null);
+              .runAlone(new ImageReference(image.name(), version.number()));
         }
       }
     }

@@ -2,8 +2,10 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -68,6 +70,29 @@ public final class PushVersion {
   /** Sends a version, renamed unless {@code name} is null. A rerun resumes the transfer. */
   public PushResult run(ImageReference version, @Nullable String name) throws IOException {
     Offer offer = from.offer(version);
+    PushResult result = run(offer, name);
+    sendOptions(name == null ? offer.version().image() : name, offer.options());
+    return result;
+  }
+
+  /** Sends a version without the saved options of its image. */
+  PushResult runAlone(ImageReference version) throws IOException {
+    return run(from.offer(version), null);
+  }
+
+  /** The versions are worth having even if the receiver refuses these. */
+  void sendOptions(String image, @Nullable ImageOptions options) throws IOException {
+    String notSent = "the saved options of '" + image + "' were not transferred: ";
+    try {
+      if (options != null && !to.adoptOptions(image, options)) {
+        progress.note(notSent + "those at the destination are newer, or were saved there");
+      }
+    } catch (NotAllowedException e) {
+      progress.note(notSent + e.getMessage());
+    }
+  }
+
+  private PushResult run(Offer offer, @Nullable String name) throws IOException {
     SentVersion sent =
         sharedTime == null ? offer.version() : offer.version().withSibling(sharedTime);
     Set<String> candidates = new LinkedHashSet<>(List.of(sent.id()));

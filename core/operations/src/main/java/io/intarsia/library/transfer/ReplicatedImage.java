@@ -4,6 +4,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.OrderLabels;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.status.ImageOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param access permissions by user, and by group prefixed with {@code @}
  * @param hasOnlyDefaultAccess whether the entry for {@code @everybody} comes from the setting
  *     {@code access.default} alone, so that it does not make the image public in OpenStack
+ * @param options those of {@code patch}; null if none were ever saved. They are not a detail
  */
 public record ReplicatedImage(
     String name,
@@ -30,7 +32,8 @@ public record ReplicatedImage(
     @Nullable String description,
     Map<String, String> labels,
     Map<String, AccessRight> access,
-    boolean hasOnlyDefaultAccess) {
+    boolean hasOnlyDefaultAccess,
+    @Nullable ImageOptions options) {
   public ReplicatedImage {
     versions = List.copyOf(versions);
     // The order of versions is each store's own, so no sender may set it.
@@ -63,7 +66,8 @@ public record ReplicatedImage(
         description,
         labels,
         access,
-        hasOnlyDefaultAccess);
+        hasOnlyDefaultAccess,
+        options);
   }
 
   /** A copy with a different owner. */
@@ -78,7 +82,8 @@ public record ReplicatedImage(
         description,
         labels,
         access,
-        hasOnlyDefaultAccess);
+        hasOnlyDefaultAccess,
+        options);
   }
 
   /** Whether the owner is its only detail. */
@@ -102,6 +107,7 @@ public record ReplicatedImage(
         description,
         labels,
         access,
-        hasOnlyDefaultAccess);
+        hasOnlyDefaultAccess,
+        null);
   }
 }

@@ -18,6 +18,8 @@ import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.ReadableVersions;
+import io.intarsia.library.status.ImageOptions;
+import io.intarsia.library.status.StoredOptions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Copies image details from one store to another. */
 record Replication(Workspace workspace, ReplicatedDetails notes) {
@@ -43,7 +46,13 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       ReadableVersions readable = workspace.readable(catalog);
       for (Image image : readable.views(catalog.images())) {
         images.add(
-            image(readable, image, marks, withCloud, readable.cloud().hasOnlyDefaultAccess(image)));
+            image(
+                readable,
+                image,
+                marks,
+                withCloud,
+                readable.cloud().hasOnlyDefaultAccess(image),
+                new StoredOptions(workspace, catalog).toSend(image)));
       }
       return images;
     });
@@ -54,7 +63,8 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       Image image,
       DamageMarks marks,
       boolean withCloud,
-      boolean hasOnlyDefaultAccess)
+      boolean hasOnlyDefaultAccess,
+      @Nullable ImageOptions options)
       throws IOException {
     ImageDetails details = image.details();
     ReleaseStates states = new ReleaseStates(readable.catalog());
@@ -83,7 +93,8 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
         details.description(),
         details.labels(),
         access,
-        hasOnlyDefaultAccess && access.containsKey(ImagePermissions.EVERYBODY));
+        hasOnlyDefaultAccess && access.containsKey(ImagePermissions.EVERYBODY),
+        options);
   }
 
   /** Leaves out where the access comes from, which may take the whole log to find out. */
@@ -94,7 +105,8 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
             VersionFinder.image(workspace.permissions(), catalog, name),
             DamageMarks.NONE,
             true,
-            false));
+            false,
+            null));
   }
 
   /**

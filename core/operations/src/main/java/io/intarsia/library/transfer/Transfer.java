@@ -4,6 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ImageOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -135,4 +136,12 @@ public interface Transfer {
    * @throws NotAllowedException if the user is not an administrator
    */
   boolean adopt(ReplicatedImage image, boolean isNew) throws IOException;
+
+  /**
+   * Saves the options of {@code patch} that the sender's image has.
+   *
+   * @return false if the image keeps other options, which are newer or were saved in this store
+   * @throws NotAllowedException if they differ, and the user may not release the image's versions
+   */
+  boolean adoptOptions(String image, ImageOptions options) throws IOException;
 }

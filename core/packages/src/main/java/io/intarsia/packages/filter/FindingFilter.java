@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 public record FindingFilter(
     Set<Severity> severities, boolean ignoresUnfixed, IgnoreFile ignored, VexStatements vex) {
 
-  /** Reports all findings. */
-  public static FindingFilter none() throws IOException {
+  /** Reports all findings that these documents do not suppress today. */
+  public static FindingFilter except(
+      List<FilterDocument> ignoreFiles, List<FilterDocument> vexFiles) throws IOException {
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
     return new FindingFilter(
-        Set.of(), false, new IgnoreFile(List.of(), today), new VexStatements(List.of(), today));
+        Set.of(), false, new IgnoreFile(ignoreFiles, today), new VexStatements(vexFiles, today));
   }
 
   /** Why a finding is suppressed, or null if it is reported. */

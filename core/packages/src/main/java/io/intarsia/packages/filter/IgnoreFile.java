@@ -1,8 +1,6 @@
 package io.intarsia.packages.filter;
 
-import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -29,12 +27,12 @@ public final class IgnoreFile {
   private final List<Pattern> paths = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  public IgnoreFile(List<Path> files, LocalDate today) throws IOException {
-    for (Path file : files) {
+  public IgnoreFile(List<FilterDocument> files, LocalDate today) throws IOException {
+    for (FilterDocument file : files) {
       int number = 0;
-      for (String line : WrittenText.read(file).lines().toList()) {
+      for (String line : file.text().lines().toList()) {
         number++;
-        add(line.replaceAll("[\\h\\uFEFF]", " "), file + ", line " + number + ": ", today);
+        add(line.replaceAll("[\\h\\uFEFF]", " "), file.name() + ", line " + number + ": ", today);
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.intarsia.packages.filter;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,11 +15,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param pointer its JSON Pointer (RFC 6901)
  */
-record JsonValue(Path file, String pointer, JsonNode node) {
+record JsonValue(String file, String pointer, JsonNode node) {
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
-  static JsonValue parse(Path file, String text) throws IOException {
+  static JsonValue parse(String file, String text) throws IOException {
     try {
       return new JsonValue(file, "", MAPPER.readTree(text));
     } catch (JacksonException e) {
@@ -83,6 +82,6 @@ record JsonValue(Path file, String pointer, JsonNode node) {
   }
 
   String place() {
-    return pointer.isEmpty() ? file.toString() : file + ", at " + pointer;
+    return pointer.isEmpty() ? file : file + ", at " + pointer;
   }
 }

@@ -1,8 +1,6 @@
 package io.intarsia.packages.filter;
 
-import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -15,14 +13,13 @@ import org.jspecify.annotations.Nullable;
  * Reads <a href="https://github.com/openvex/spec">OpenVEX</a> 0.2, and the plain strings of 0.0.1.
  */
 final class OpenVex {
-  private static final int MAX_MEBIBYTES = 32;
   private static final Set<String> PRODUCT_KEYS =
       Set.of("@id", "@type", "identifiers", "hashes", "supplier", "subcomponents");
 
   private OpenVex() {}
 
-  static List<VexStatement> read(Path file) throws IOException {
-    JsonValue document = JsonValue.parse(file, WrittenText.read(file, MAX_MEBIBYTES));
+  static List<VexStatement> read(FilterDocument file) throws IOException {
+    JsonValue document = JsonValue.parse(file.name(), file.text());
     if (!document.get("@context").text().startsWith("https://openvex.dev/ns")) {
       throw document.error(
           "not an OpenVEX document: expected \"@context\": \"https://openvex.dev/ns/v0.2.0\"");

@@ -1,7 +1,6 @@
 package io.intarsia.packages.filter;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -25,10 +24,10 @@ public final class VexStatements {
   private final BitSet matched = new BitSet();
   private final Instant future;
 
-  public VexStatements(List<Path> files, LocalDate today) throws IOException {
+  public VexStatements(List<FilterDocument> files, LocalDate today) throws IOException {
     // Allows for clocks that are set to another time zone.
     future = today.plusDays(2).atStartOfDay(ZoneOffset.UTC).toInstant();
-    for (Path file : files) {
+    for (FilterDocument file : files) {
       statements.addAll(OpenVex.read(file));
     }
     statements.sort(Comparator.comparing(each -> isPostdated(each) ? Instant.MIN : each.time()));

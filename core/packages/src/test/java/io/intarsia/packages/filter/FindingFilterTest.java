@@ -225,8 +225,8 @@ class FindingFilterTest {
     return new FindingFilter(
         Set.of(),
         false,
-        new IgnoreFile(List.of(ignore), LocalDate.of(2030, 6, 1)),
-        new VexStatements(List.of(vex), LocalDate.of(2030, 6, 1)));
+        new IgnoreFile(FilterDocument.ignoreFiles(List.of(ignore)), LocalDate.of(2030, 6, 1)),
+        new VexStatements(FilterDocument.vexFiles(List.of(vex)), LocalDate.of(2030, 6, 1)));
   }
 
   private static @Nullable Suppression apply(FindingFilter filter, Advisory advisory) {

@@ -11,6 +11,7 @@ import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.OrderLabels;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.SavedOptions;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
@@ -285,6 +286,8 @@ public final class ChangeLog {
           of("access", changed.imageId(), "owner " + changed.owner());
       case CatalogChange.ImageDescribed described ->
           of("describe", described.imageId(), described.description());
+      case CatalogChange.OptionsSaved saved ->
+          of("options", saved.imageId(), words(saved.options()));
       case CatalogChange.ImageLabeled labeled ->
           labeled.labels().size() == 1 && OrderLabels.isKey(labeled.labels().getFirst().key())
               ? null
@@ -309,6 +312,12 @@ public final class ChangeLog {
           null;
       case CatalogChange.RecordLost _, CatalogChange.LossAccepted _ -> null; // of no known image
     };
+  }
+
+  private static String words(SavedOptions saved) {
+    return saved.options().isEmpty()
+        ? "none"
+        : String.join(" ", saved.options().stream().map(each -> each.kind().word()).toList());
   }
 
   /** Scans and tests change nothing that a user did, so only a rejection is logged. */

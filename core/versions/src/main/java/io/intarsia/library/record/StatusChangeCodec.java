@@ -23,6 +23,7 @@ public final class StatusChangeCodec {
   /** Whether a change needs {@link RecordLog#ATTEMPT_VERSION}. */
   public static boolean needsAttemptFormat(CatalogChange change) {
     return change instanceof CatalogChange.AttemptRecorded
+        || change instanceof CatalogChange.OptionsSaved
         || (change instanceof CatalogChange.VersionAdded added && added.hasStatus())
         || (change instanceof CatalogChange.StatusChanged changed
             && changed.statuses().stream()

@@ -3,6 +3,7 @@ package io.intarsia.library.record;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.catalog.SavedOptions;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
@@ -78,6 +79,7 @@ public final class VersionRecordCodec {
   private static final int LIVE_RESIZED = 32;
   private static final int ATTEMPT_RECORDED = 35;
   private static final int LIVE_CREATED_LOCAL = 37;
+  private static final int OPTIONS_SAVED = 38;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -194,6 +196,8 @@ public final class VersionRecordCodec {
       case CatalogChange.ImageLabeled labeled -> DetailChangeCodec.write(body.u8(LABELED), labeled);
       case CatalogChange.AttemptRecorded recorded ->
           StatusChangeCodec.write(body.u8(ATTEMPT_RECORDED), recorded);
+      case CatalogChange.OptionsSaved saved ->
+          body.u8(OPTIONS_SAVED).varint(saved.imageId()).bytes(saved.options().encode());
       case CatalogChange.RecordLost _ -> body.u8(LOST);
       case CatalogChange.LossAccepted accepted -> {
         body.u8(LOSS_ACCEPTED).varint(accepted.records().size());
@@ -284,6 +288,10 @@ public final class VersionRecordCodec {
               yield hasStatus ? added.withStatus(StatusChangeCodec.readStatus(body)) : added;
             }
             case ATTEMPT_RECORDED -> StatusChangeCodec.readAttempt(body);
+            case OPTIONS_SAVED ->
+                new CatalogChange.OptionsSaved(
+                    body.varint(Long.MAX_VALUE),
+                    SavedOptions.decode(body.bytes(RecordLog.MAX_PAYLOAD)));
             case REPLACED ->
                 new CatalogChange.VersionReplaced(
                     readId(body),

@@ -53,6 +53,13 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
               "remove the default version of a public image; use 'openstack image delete'");
         }
       }
+      case CatalogChange.OptionsSaved saved -> {
+        // They decide what an administrator's patch releases.
+        Image image = cloud.catalog().image(saved.imageId());
+        if (image != null && isPublic(image)) {
+          throw reserved("change the saved options of a public image");
+        }
+      }
       case CatalogChange.VersionUndeleted undeleted -> {
         // The version may have been public, whatever the others are now.
         Image image = cloud.catalog().image(undeleted.id().imageId());
@@ -73,6 +80,7 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
           case CatalogChange.ImageDescribed described -> described.imageId();
           case CatalogChange.ImageLabeled labeled -> labeled.imageId();
           case CatalogChange.ImageLocked locked -> locked.imageId();
+          case CatalogChange.OptionsSaved saved -> saved.imageId();
           default -> 0;
         };
     Image image = cloud.catalog().image(id);

@@ -16,6 +16,10 @@ public record VmOptions(
     long memoryBytes, @Nullable Integer cpus, @Nullable Firmware firmware, boolean allowKvm) {
   public static final VmOptions DEFAULT = new VmOptions(2L << 30, null, null, true);
 
+  public VmOptions withFirmware(@Nullable Firmware other) {
+    return new VmOptions(memoryBytes, cpus, other, allowKvm);
+  }
+
   /** Whether the VM will try KVM on this host. */
   public boolean usesKvm(Machine machine) {
     return wantsKvm(machine) && Kvm.obstacle() == null;

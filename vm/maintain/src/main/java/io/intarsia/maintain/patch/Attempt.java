@@ -29,10 +29,9 @@ final class Attempt {
   private final ImageReference from;
   private final List<Omission> omissions = new ArrayList<>();
   private PatchInputs inputs =
-      new PatchInputs(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), "", "");
+      new PatchInputs(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), "", "", "");
   private @Nullable VersionSummary tested;
   private boolean hasBegun;
-  private String shapingOptions = "";
 
   Attempt(ReleaseService releases, ImageReference from) {
     this.releases = releases;
@@ -54,18 +53,17 @@ final class Attempt {
 
   /** Sets the new base or download, or null for none. */
   void follow(@Nullable VersionSummary source) {
-    inputs = new PatchInputs(inputs.attempt(), source == null ? "" : withOptions(source.id()), "");
+    inputs =
+        new PatchInputs(inputs.attempt(), source == null ? "" : source.id(), "", inputs.options());
   }
 
   void plan(List<String> changes) {
-    setChanges(changes.isEmpty() ? "" : withOptions(digest(String.join("\n", changes))));
+    setChanges(changes.isEmpty() ? "" : digest(String.join("\n", changes)));
   }
 
-  /** Sets the options that shape the result. With others, the same update is a new one. */
+  /** Sets the options. With others, the same update is a new one. */
   void use(PatchOptions options) {
-    shapingOptions =
-        (options.isSecurityOnly() ? "\0security" : "")
-            + (options.run() == null ? "" : "\0run " + options.run());
+    inputs = new PatchInputs(inputs.attempt(), inputs.source(), inputs.changes(), options.digest());
   }
 
   /** Distinguishes the result of {@code --run} from the version in which it runs. */
@@ -73,12 +71,8 @@ final class Attempt {
     setChanges(digest(inputs.changes() + "\0ran"));
   }
 
-  private String withOptions(String digest) {
-    return shapingOptions.isEmpty() ? digest : digest(digest + shapingOptions);
-  }
-
   private void setChanges(String digest) {
-    inputs = new PatchInputs(inputs.attempt(), inputs.source(), digest);
+    inputs = new PatchInputs(inputs.attempt(), inputs.source(), digest, inputs.options());
   }
 
   void omit(List<Omission> more) {

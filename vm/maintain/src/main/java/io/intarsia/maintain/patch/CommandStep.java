@@ -5,6 +5,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.VersionStatus.Conflicts;
 import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ShortList;
 import io.intarsia.maintain.system.BadChangeException;
@@ -34,7 +35,8 @@ record CommandStep(Gate gate, Attempt attempt) {
     PatchStep step = attempt.begin(PatchStep.Kind.UPGRADE);
     ImageReference made;
     try {
-      made = gate.operations().run(updated, command, step, attempt.log());
+      VersionTrust trust = gate.options().image().runTrust();
+      made = gate.operations().run(updated, command, trust, step, attempt.log());
     } catch (BadChangeException e) {
       reject(steps.getFirst(), String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
       throw e;

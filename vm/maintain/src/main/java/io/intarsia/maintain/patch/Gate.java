@@ -33,9 +33,15 @@ record Gate(
     PatchOptions options,
     Consumer<String> notes,
     Map<String, Set<String>> feedProblems) {
+  /** The gate of an image, with its saved options below those of the run. */
+  Gate of(String image) throws IOException {
+    PatchOptions own = options.over(library.releases().options(image));
+    return new Gate(library, operations, own, notes, feedProblems);
+  }
+
   /** Scans a version without recording the result. */
   VersionScan scan(ImageReference version) throws IOException {
-    VersionScan result = operations.scan(version);
+    VersionScan result = operations.scan(version, options.filter(version.name()));
     for (String problem : result.feedProblems()) {
       if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
         notes.accept(problem);
@@ -59,7 +65,10 @@ record Gate(
     }
     String objection = scanAndRecord(version.reference(), current.reference());
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
-    String tests = Attempt.digest(Objects.requireNonNullElse(options.test(), ""));
+    String tests =
+        Attempt.digest(
+            Objects.requireNonNullElse(options.test(), "")
+                + Objects.toString(options.firmware(), ""));
     Boot boot = version.status().boot();
     boolean hasPassed =
         step.passed().equals(tests) && boot != null && boot.result() == Boot.Result.PASSED;
@@ -114,7 +123,8 @@ record Gate(
 
   private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {
     PatchOperations.Booted booted =
-        operations.boot(current.reference(), version.reference(), options.test());
+        operations.boot(
+            current.reference(), version.reference(), options.test(), options.firmware());
     String objection = judge(booted.boot(), version, current);
     if (objection != null) {
       requireSoundHost(booted, version);
@@ -144,7 +154,8 @@ record Gate(
       return null;
     }
     if (before == null || !before.knowsServices()) {
-      PatchOperations.Booted release = operations.boot(null, current.reference(), null);
+      PatchOperations.Booted release =
+          operations.boot(null, current.reference(), null, options.firmware());
       requireSoundHost(release, version);
       before = release.boot();
       library.releases().record(current.reference(), VersionStatus.of(before));

@@ -298,7 +298,7 @@ final class ImageUpdate {
     if (version.version() == current.version()) {
       return Verdict.without(Result.CURRENT, null);
     }
-    if (version.status().state() == ReleaseState.REJECTED && !options.retries()) {
+    if (isRejected(version) && !options.retries()) {
       return Verdict.rejected(version);
     }
     Optional<Verdict> rejection = rejection();
@@ -308,6 +308,15 @@ final class ImageUpdate {
     return options.isDryRun()
         ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released")
         : complete(version);
+  }
+
+  /** A download outlives the options that have rejected it. */
+  private boolean isRejected(VersionSummary version) {
+    PatchStep step = version.status().patchStep();
+    return version.status().state() == ReleaseState.REJECTED
+        && (step == null
+            || step.inputs() == null
+            || step.inputs().options().equals(options.digest()));
   }
 
   /** Runs the user's command in an updated version, unless an earlier run has, and goes on. */
@@ -340,9 +349,14 @@ final class ImageUpdate {
     attempt.test(version);
     String objection = gate.objection(version, current);
     if (objection != null) {
+      VersionStatus rejection = VersionStatus.of(ReleaseState.REJECTED, objection);
+      if (ImageHistory.isStep(version, PatchStep.Kind.DOWNLOAD)) {
+        PatchStep step = Objects.requireNonNull(version.status().patchStep());
+        rejection = rejection.with(VersionStatus.of(step.withInputs(attempt.inputs())));
+      }
       return new Verdict(
           Result.REJECTED,
-          record(reference, VersionStatus.of(ReleaseState.REJECTED, objection)),
+          record(reference, rejection),
           reference + " was rejected, because " + objection);
     }
     if (options.keepsDefault()) {
@@ -351,7 +365,9 @@ final class ImageUpdate {
           summary(reference),
           "to release the candidate, run 'intarsia default " + reference + "'");
     }
-    ReleaseState expected = options.retries() ? version.status().state() : ReleaseState.CANDIDATE;
+    ReleaseState state = version.status().state();
+    ReleaseState expected =
+        options.retries() || state == ReleaseState.REJECTED ? state : ReleaseState.CANDIDATE;
     String obstacle =
         library
             .releases()

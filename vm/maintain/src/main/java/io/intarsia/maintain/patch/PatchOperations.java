@@ -1,12 +1,15 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
+import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +73,17 @@ public interface PatchOperations {
       ProgramLog log)
       throws IOException;
 
-  /** Runs a shell command in a version, and returns the result; null if nothing was written. */
+  /**
+   * Runs a shell command in a version, and returns the result; null if nothing was written.
+   *
+   * @param trust that of whoever has chosen the command
+   */
   @Nullable ImageReference run(
-      ImageReference version, String command, VersionStatus.PatchStep step, ProgramLog log)
+      ImageReference version,
+      String command,
+      VersionTrust trust,
+      VersionStatus.PatchStep step,
+      ProgramLog log)
       throws IOException;
 
   /** Those of the paths in which two versions differ. */
@@ -80,7 +91,7 @@ public interface PatchOperations {
       throws IOException;
 
   /** If a feed is unavailable, the scan is incomplete, and has that among its feed problems. */
-  VersionScan scan(ImageReference version) throws IOException;
+  VersionScan scan(ImageReference version, FindingFilter filter) throws IOException;
 
   /**
    * @param hostFault why the host may have caused what is wrong with the result; or null
@@ -90,8 +101,13 @@ public interface PatchOperations {
   /**
    * @param previous the release that the version is to replace; null if it is that release
    * @param test a shell command to run in the guest, or null
+   * @param firmware null to detect it
    */
-  Booted boot(@Nullable ImageReference previous, ImageReference version, @Nullable String test)
+  Booted boot(
+      @Nullable ImageReference previous,
+      ImageReference version,
+      @Nullable String test,
+      @Nullable Firmware firmware)
       throws IOException;
 
   /** The text of an error for the user, without passwords. */

@@ -126,7 +126,7 @@ public final class PatchRun {
             from, null, Result.SKIPPED, preserved.get(image), List.of(), null, null);
       }
       attempt = new Attempt(library.releases(), from);
-      VersionScan scan = gate.scan(from);
+      VersionScan scan = gate.of(image).scan(from);
       scans.add(scan);
       before = scan.counts();
       verdict = decide(current, attempt);
@@ -214,7 +214,7 @@ public final class PatchRun {
         rollbacks.add(new ImageHistory(library, defaultOf(ancestor)));
       }
     }
-    return new ImageUpdate(gate, attempt, rollbacks, current, newBase).run();
+    return new ImageUpdate(gate.of(current.image()), attempt, rollbacks, current, newBase).run();
   }
 
   /** Whether an image failed in this run, or else in the latest run of another job. */

@@ -5,6 +5,7 @@ import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
@@ -22,15 +23,27 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the systems in live images, each in the back end that its trust permits. */
+/**
+ * Opens the systems in live images, each in the back end that its trust permits.
+ *
+ * @param trust that of whoever has chosen the commands; it limits the trust of the systems
+ */
 public record Systems(
-    LibraryServices library, LiveImages images, BackendOptions options, ProgramLog log) {
+    LibraryServices library,
+    LiveImages images,
+    BackendOptions options,
+    ProgramLog log,
+    VersionTrust trust) {
   public Systems(LibraryServices library, LiveImages images, BackendOptions options) {
-    this(library, images, options, ProgramLog.NONE);
+    this(library, images, options, ProgramLog.NONE, VersionTrust.ADMINISTRATOR);
   }
 
   public Systems withLog(ProgramLog other) {
-    return new Systems(library, images, options, other);
+    return new Systems(library, images, options, other, trust);
+  }
+
+  public Systems withTrust(VersionTrust other) {
+    return new Systems(library, images, options, log, other);
   }
 
   /**
@@ -92,7 +105,7 @@ public record Systems(
 
   private Backend start(LiveDisk disk, boolean runsPrograms, List<ImageReference> merged)
       throws IOException {
-    images.beginEdit(disk.live(), merged.toArray(ImageReference[]::new));
+    images.beginEdit(disk.live(), trust, merged.toArray(ImageReference[]::new));
     String distrust = images.distrust(disk.live());
     for (ImageReference other : merged) {
       String reason = library.distrust(other);

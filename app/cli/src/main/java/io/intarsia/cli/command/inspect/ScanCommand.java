@@ -25,6 +25,7 @@ import io.intarsia.library.scan.ContentScanner;
 import io.intarsia.library.scan.ScanResult;
 import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.packages.advisory.Severity;
+import io.intarsia.packages.filter.FilterDocument;
 import io.intarsia.packages.filter.FindingFilter;
 import io.intarsia.packages.filter.IgnoreFile;
 import io.intarsia.packages.filter.VexStatements;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 public final class ScanCommand extends LibraryCommand {
@@ -73,21 +75,9 @@ public final class ScanCommand extends LibraryCommand {
           "--ignore-unfixed",
           "Report only findings for which the advisory names a fixed version. Malware is always reported.");
 
-  private final Argument<List<Path>> ignoreFiles =
-      options(
-          described(
-                  "--ignorefile",
-                  "FILE",
-                  "Suppress the CVEs and advisories listed in FILE, which has the format of .trivyignore. May be repeated.")
-              .auxiliaryTypes(Path.class));
+  private final Argument<List<Path>> ignoreFiles = options(ignoreFileOption());
 
-  private final Argument<List<Path>> vexFiles =
-      options(
-          described(
-                  "--vex",
-                  "FILE",
-                  "Suppress the findings that the OpenVEX document FILE declares not_affected or fixed. May be repeated.")
-              .auxiliaryTypes(Path.class));
+  private final Argument<List<Path>> vexFiles = options(vexOption());
 
   private final Argument<String> scanner =
       option(
@@ -128,6 +118,22 @@ public final class ScanCommand extends LibraryCommand {
         "intarsia scan debian",
         "intarsia scan debian --ignore-unfixed --exit-code 4",
         "intarsia scan --all --default-only --advisories osv/");
+  }
+
+  public static OptionSpec.Builder ignoreFileOption() {
+    return described(
+            "--ignorefile",
+            "FILE",
+            "Suppress the CVEs and advisories listed in FILE, which has the format of .trivyignore. May be repeated.")
+        .auxiliaryTypes(Path.class);
+  }
+
+  public static OptionSpec.Builder vexOption() {
+    return described(
+            "--vex",
+            "FILE",
+            "Suppress the findings that the OpenVEX document FILE declares not_affected or fixed. May be repeated.")
+        .auxiliaryTypes(Path.class);
   }
 
   public static Severity severity(String text) {
@@ -206,8 +212,8 @@ public final class ScanCommand extends LibraryCommand {
         new FindingFilter(
             Set.copyOf(severities.get()),
             ignoreUnfixed.get(),
-            new IgnoreFile(ignoreFiles.get(), today),
-            new VexStatements(vexFiles.get(), today));
+            new IgnoreFile(FilterDocument.ignoreFiles(ignoreFiles.get()), today),
+            new VexStatements(FilterDocument.vexFiles(vexFiles.get()), today));
     AdvisoryReport report;
     try (Advisories source =
         new Advisories(program, advisories.isAbsent() ? List.of() : List.of(advisories.get()))) {

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.VmOptions;
@@ -17,6 +18,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.agent.ProgramLog;
@@ -35,6 +37,7 @@ import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateCommand;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
+import io.intarsia.packages.filter.FindingFilter;
 import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.Failure;
@@ -200,13 +203,17 @@ final class HostPatchOperations implements PatchOperations {
 
   @Override
   public @Nullable ImageReference run(
-      ImageReference version, String command, VersionStatus.PatchStep step, ProgramLog log)
+      ImageReference version,
+      String command,
+      VersionTrust trust,
+      VersionStatus.PatchStep step,
+      ProgramLog log)
       throws IOException {
     program.hint("running the command of --run in " + version);
     var commit = new CommitRequest(null, "changed by --run", null, true).withPatchStep(step);
     CheckInResult result =
         new UpdateCommand(command, bootTimeout)
-            .run(systems.withLog(log), version, commit, program.progress());
+            .run(systems.withLog(log).withTrust(trust), version, commit, program.progress());
     return result == null ? null : reference(result);
   }
 
@@ -217,19 +224,23 @@ final class HostPatchOperations implements PatchOperations {
   }
 
   @Override
-  public VersionScan scan(ImageReference version) throws IOException {
+  public VersionScan scan(ImageReference version, FindingFilter filter) throws IOException {
     program.hint("scanning " + version);
-    VersionScan result = scanner.scanDespiteOutage(library, version);
+    VersionScan result = scanner.scanDespiteOutage(library, version, filter);
     result.warnings().forEach(this::warnOnce);
     return result;
   }
 
   @Override
   public Booted boot(
-      @Nullable ImageReference previous, ImageReference version, @Nullable String test)
+      @Nullable ImageReference previous,
+      ImageReference version,
+      @Nullable String test,
+      @Nullable Firmware firmware)
       throws IOException {
     program.hint("testing whether " + version + " boots");
-    BootTest boots = new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note);
+    BootTest boots =
+        new BootTest(library, VmOptions.DEFAULT.withFirmware(firmware), bootTimeout, program::note);
     BootResult result =
         previous == null ? boots.run(version, test) : boots.runAfterChange(previous, version, test);
     if (result.outcome() != BackupCheck.Outcome.PASSED

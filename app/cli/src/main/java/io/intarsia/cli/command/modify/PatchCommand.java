@@ -3,8 +3,7 @@ package io.intarsia.cli.command.modify;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.catalog.PatchAttempt;
-import io.intarsia.cli.command.DiskServingCommand;
-import io.intarsia.cli.command.inspect.ScanCommand;
+import io.intarsia.catalog.PatchOption;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -14,12 +13,12 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.patch.Family;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
 import io.intarsia.maintain.patch.PatchRun;
-import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-public final class PatchCommand extends DiskServingCommand {
+public final class PatchCommand extends ImageOptionsCommand {
   private final Argument<List<String>> names = optionalParameters("NAME", "The images to patch.");
   private final Argument<String> derivedFrom =
       option(
@@ -40,7 +39,7 @@ public final class PatchCommand extends DiskServingCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Patch all images that you may change, except backups, and OpenStack snapshots whose owner has not asked for updates.");
+          "Patch all images that you may change, except excluded ones, backups, and OpenStack snapshots whose owner has not asked for updates.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show which images have updates, without changing anything.");
   private final Argument<Boolean> keepDefault =
@@ -51,36 +50,16 @@ public final class PatchCommand extends DiskServingCommand {
       flag(
           "--retry",
           "Repeat updates that were rejected or withdrawn, and do not wait for a base image that failed in another run.");
-  private final Argument<Boolean> security =
-      flag("--security", "Install only security updates, and what they need.");
-  private final Argument<String> command =
-      option(
-          "--run",
-          "COMMAND",
-          "Run the shell command COMMAND in a chroot after each update, before the tests. Reject the version if it fails.");
-  private final Argument<String> test =
-      option(
-          "--test",
-          "COMMAND",
-          "Run the shell command COMMAND as root in each booted version, and reject the version if it fails.");
   private final Argument<Boolean> noRefresh =
       flag(
           "--no-refresh",
           "Ignore new releases of upstream images, and only install package updates in them.");
-  private final Argument<Boolean> noBoot =
-      flag("--no-boot", "Release versions without a boot test.");
   private final Argument<Duration> timeout =
       option(
           "--timeout",
           "TIME",
           Durations::parseOrSeconds,
           "How long to wait for each boot, and again for each COMMAND. Default: 10m.");
-  private final Argument<Severity> rejectFindings =
-      option(
-          "--reject-findings",
-          "SEVERITY",
-          ScanCommand::severity,
-          "Reject a version if its scan has a new gap, or a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
   private final Argument<Path> advisories =
       directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
 
@@ -96,11 +75,12 @@ public final class PatchCommand extends DiskServingCommand {
     examples(
         "intarsia patch --derived-from debian",
         "intarsia patch --all --dry-run",
-        "intarsia patch web --test \"curl -fsS http://localhost/\"");
+        "intarsia patch web --save --test \"curl -fsS http://localhost/\"");
   }
 
   @Override
   protected void check() {
+    super.check();
     refuseIf(
         (names.get().isEmpty() ? 0 : 1) + (derivedFrom.isAbsent() ? 0 : 1) + (all.get() ? 1 : 0)
             != 1,
@@ -108,8 +88,6 @@ public final class PatchCommand extends DiskServingCommand {
     refuseIf(
         names.get().stream().anyMatch(name -> name.contains("@")),
         "specify images without @V; an update starts from the default version");
-    refuseIf(noBoot.get() && !test.isAbsent(), "--test cannot be combined with --no-boot");
-    refuseIf(!test.isAbsent() && test.get().isBlank(), "--test needs a command");
   }
 
   @Override
@@ -119,10 +97,8 @@ public final class PatchCommand extends DiskServingCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    Family family = new Family(library);
-    List<String> images = images(library, family);
-    if (!noBoot.get() && !dryRun.get()) {
-      Emulator.ofHost().requireInstalled();
+    if (saves()) {
+      return save(library, names.get());
     }
     var options =
         new PatchOptions(
@@ -130,11 +106,15 @@ public final class PatchCommand extends DiskServingCommand {
             keepDefault.get(),
             retry.get(),
             !noRefresh.get(),
-            !noBoot.get(),
-            test.orNull(),
-            rejectFindings.orNull(),
-            command.orNull(),
-            security.get());
+            ImageOptions.NONE.overriddenBy(givenOptions()));
+    Family family = new Family(library);
+    List<String> images = images(library, family);
+    for (String image : images) {
+      if (!dryRun.get() && options.over(library.releases().options(image)).boots()) {
+        Emulator.ofHost().requireInstalled();
+        break;
+      }
+    }
     List<PatchOutcome> outcomes;
     int status;
     try (LiveImages live = new LiveImages(library);
@@ -150,6 +130,10 @@ public final class PatchCommand extends DiskServingCommand {
         status == ExitStatus.DONE,
         json -> json.array(outcomes, PatchReport::json),
         text -> PatchReport.text(text, outcomes));
+    if (names.get().isEmpty()
+        && outcomes.stream().anyMatch(each -> each.result() == PatchAttempt.Result.UNSUPPORTED)) {
+      program.note("to leave out an unsupported image, run 'intarsia patch NAME --save --exclude'");
+    }
     return status;
   }
 
@@ -159,7 +143,7 @@ public final class PatchCommand extends DiskServingCommand {
 
   private VersionScanner scanner() throws IOException {
     List<Path> given = hasOwnAdvisories() ? List.of(advisories.get()) : List.of();
-    return new VersionScanner(program, given, FindingFilter.none());
+    return new VersionScanner(program, given);
   }
 
   /** The stale, missing and unreadable feeds that a run would report. Records no scan. */
@@ -169,7 +153,9 @@ public final class PatchCommand extends DiskServingCommand {
         VersionScanner scanner = scanner()) {
       if (!library.releases().changeable().isEmpty()) {
         for (String image : images(library, new Family(library))) {
-          problems.addAll(scanner.scan(library, new ImageReference(image, null)).feedProblems());
+          FindingFilter all = FindingFilter.except(List.of(), List.of());
+          problems.addAll(
+              scanner.scan(library, new ImageReference(image, null), all).feedProblems());
         }
       }
     }
@@ -199,7 +185,9 @@ public final class PatchCommand extends DiskServingCommand {
     }
     List<String> images = new ArrayList<>();
     for (String name : changeable) {
-      if (base == null || name.equals(base) || family.ancestors(name).contains(base)) {
+      boolean isCovered = base == null || family.ancestors(name).contains(base);
+      if (name.equals(base)
+          || (isCovered && !library.releases().options(name).has(PatchOption.Kind.EXCLUDE))) {
         images.add(name);
       }
     }

@@ -228,15 +228,15 @@ class AdvisoryDownloadTest {
     Streams streams =
         new Streams(InputStream.nullInputStream(), out, System.err, false, false, environment);
     try (LibraryServices library = (LibraryServices) Libraries.open(files.resolve(".intarsia"));
-        VersionScanner scanner =
-            new VersionScanner(new Intarsia(streams), List.of(), FindingFilter.none())) {
-      assertThat(scanner.scan(library, new ImageReference("new", 1)).findings()).isEmpty();
+        VersionScanner scanner = new VersionScanner(new Intarsia(streams), List.of())) {
+      FindingFilter all = FindingFilter.except(List.of(), List.of());
+      assertThat(scanner.scan(library, new ImageReference("new", 1), all).findings()).isEmpty();
       Files.delete(cachedFeeds().getFirst());
       for (int i = 0; i < 2; i++) {
-        assertThatThrownBy(() -> scanner.scan(library, new ImageReference("rocky", 1)))
+        assertThatThrownBy(() -> scanner.scan(library, new ImageReference("rocky", 1), all))
             .hasMessageContaining("no advisories for Rocky Linux");
       }
-      VersionScan web = scanner.scan(library, new ImageReference("web", 1));
+      VersionScan web = scanner.scan(library, new ImageReference("web", 1), all);
       assertThat(web.gaps()).isEmpty();
       assertThat(web.findings())
           .extracting(each -> each.description().split(" ", -1)[2], Vulnerability::isFixable)

@@ -285,7 +285,7 @@ class ReleaseStateTest {
     run("add web", "add web", "access web --grant anna.test:read");
     var attempt =
         new PatchAttempt(
-            new PatchInputs("0123456789abcdef", "aa", "bb"),
+            new PatchInputs("0123456789abcdef", "aa", "bb", "cc"),
             1,
             null,
             PatchAttempt.Result.INCOMPLETE,

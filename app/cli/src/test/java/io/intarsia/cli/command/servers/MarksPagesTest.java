@@ -14,6 +14,7 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,19 @@ class MarksPagesTest {
         .results()
         .map(each -> each.group(1))
         .toList();
+  }
+
+  @Test
+  void anImagesPageListsItsSavedOptionsAndTheirOrigin() throws Exception {
+    Files.writeString(home.resolve("accepted"), "CVE-2030-1 # <harmless>");
+    run("patch base --save --ignorefile ~/accepted", "patch web --save --test <check>");
+    assertThat(admin.page("/images/web"))
+        .containsSubsequence(
+            "id=\"patch-options\"",
+            "&lt;check&gt;",
+            "--ignorefile",
+            "\"/images/base\"",
+            "CVE-2030-1 # &lt;harmless&gt;");
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.catalog.PatchOption;
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.library.EditService;
@@ -46,6 +47,7 @@ import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.rights.AtMost;
@@ -57,6 +59,7 @@ import io.intarsia.library.search.PackageCondition;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.status.ImageOptions;
 import io.intarsia.library.transfer.SentVersion;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
@@ -649,6 +652,16 @@ class OperationRightsTest {
         ADMINISTRATOR,
         "Transfer.adopt(ReplicatedImage,boolean)",
         user -> user.library.transfer().adopt(administrator.transfer().images().getFirst(), false));
+    addRule(
+        WRITER,
+        "Transfer.adoptOptions(String,ImageOptions)",
+        user -> {
+          var test =
+              PatchOption.of(PatchOption.Kind.TEST, "echo " + administrator.log(null, null).size());
+          user.library
+              .transfer()
+              .adoptOptions("secret", ImageOptions.NONE.overriddenBy(List.of(test)));
+        });
   }
 
   @FunctionalInterface
@@ -934,6 +947,14 @@ class OperationRightsTest {
         "LiveImages.beginEdit(String,ImageReference[])",
         user -> {
           user.images().beginEdit("machine");
+          return null;
+        });
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
+        "LiveImages.beginEdit(String,VersionTrust,ImageReference[])",
+        user -> {
+          user.images().beginEdit("machine", VersionTrust.UNKNOWN);
           return null;
         });
     addRule(
@@ -1518,7 +1539,9 @@ class OperationRightsTest {
     allowed.removeAll(allowedOperations(WRITER, new AtMost(AccessRight.WRITE, Set.of())));
     assertThat(allowed)
         .containsExactlyInAnyOrder(
-            "Library.setDefault(String,int)", "Library.unsetDefault(String)");
+            "Library.setDefault(String,int)",
+            "Library.unsetDefault(String)",
+            "Transfer.adoptOptions(String,ImageOptions)");
     assertThat(allowedOperations(READER, new AtMost(AccessRight.WRITE, Set.of("open"), true)))
         .isEmpty();
   }
