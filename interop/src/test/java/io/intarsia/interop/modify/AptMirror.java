@@ -1,5 +1,7 @@
 package io.intarsia.interop.modify;
 
+import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.intarsia.interop.Cli;
@@ -16,14 +18,15 @@ import java.util.List;
 final class AptMirror implements AutoCloseable {
   private final Path directory;
   private final HttpServer server;
+  private final HttpContext files;
 
   AptMirror(Path parent) throws IOException {
     directory = Files.createDirectories(parent.resolve("apt").toAbsolutePath());
-    server =
-        SimpleFileServer.createFileServer(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            Files.createDirectory(directory.resolve("mirror")),
-            SimpleFileServer.OutputLevel.NONE);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    files =
+        server.createContext(
+            "/",
+            SimpleFileServer.createFileHandler(Files.createDirectory(directory.resolve("mirror"))));
     server.start();
     Tool.script(
         directory,
@@ -38,6 +41,17 @@ final class AptMirror implements AutoCloseable {
             """
                 .formatted(server.getAddress().getPort()));
     publish("dpkg", "1"); // shows the native architecture
+  }
+
+  /** From now on, each request needs this password, with any user name. */
+  void requirePassword(String password) {
+    files.setAuthenticator(
+        new BasicAuthenticator("mirror") {
+          @Override
+          public boolean checkCredentials(String user, String given) {
+            return given.equals(password);
+          }
+        });
   }
 
   /** For {@code --allow-address}. */

@@ -18,6 +18,7 @@ import io.intarsia.maintain.agent.Call;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.bind.BindSource;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.testing.Needs;
@@ -391,7 +392,13 @@ class OpenSystemTest {
     checkIn();
     BackendOptions options =
         new BackendOptions(
-            BackendKind.VM, NetworkAccess.of(List.of()), Map.of(), directory, _ -> {}, _ -> {});
+            BackendKind.VM,
+            NetworkAccess.of(List.of()),
+            Map.of(),
+            BindSource.NONE,
+            directory,
+            _ -> {},
+            _ -> {});
     try (LocalServices library = LocalServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library);
         TemporaryImage live = images.createTemporary("edit", ImageReference.parse("base"), null)) {

@@ -20,6 +20,7 @@ import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.bind.Bind;
 import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.Systems;
 import io.intarsia.maintain.update.PackageUpdate;
@@ -52,6 +53,7 @@ class PackageUpdateTest {
   private final AptMirror mirror;
   private final Set<String> withdrawn = new HashSet<>();
   private boolean isSecurityOnly;
+  private List<Bind> binds = List.of();
   private Duration timeout = Duration.ofMinutes(10);
 
   PackageUpdateTest(@TempDir Path directory) throws IOException {
@@ -378,6 +380,21 @@ class PackageUpdateTest {
   }
 
   @Test
+  void dnfUsesABoundRepositoryFile() throws IOException {
+    checkInWithDnf(
+        """
+        define app OLD 1-1; define app NEW 2-1
+        build
+        setup tree app.OLD
+        offer /srv packages/app.NEW.rpm
+        printf '%s\\n' '[vendor]' baseurl=file:///srv password=s3cret-word >vendor.repo
+        """);
+    binds = List.of(Bind.read(directory.resolve("vendor.repo") + ":/etc/yum.repos.d/vendor.repo"));
+    assertThat(update("base", true).pending()).containsExactly("app 2-1");
+    assertThat(text("compare", "base@1", "base@2")).doesNotContain("yum.repos.d");
+  }
+
+  @Test
   void aPhasedUpdateWaitsUnlessTheImageAsksForIt() throws IOException {
     for (String name : List.of("plain", "stopped")) {
       mirror.publish(name, "1");
@@ -579,7 +596,9 @@ class PackageUpdateTest {
     NetworkAccess network = NetworkAccess.of(List.of(AllowedAddress.parse(mirror.address())));
     Path temporary = directory.resolve("temporary");
     return new Systems(
-        library, images, new BackendOptions(kind, network, Map.of(), temporary, _ -> {}, _ -> {}));
+        library,
+        images,
+        new BackendOptions(kind, network, Map.of(), (_, _) -> binds, temporary, _ -> {}, _ -> {}));
   }
 
   private UpdateResult update(String image, boolean proceeds) throws IOException {

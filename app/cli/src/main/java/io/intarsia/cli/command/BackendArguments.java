@@ -7,6 +7,8 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.backend.BackendKind;
 import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.bind.Bind;
+import io.intarsia.maintain.bind.BindSource;
 import io.intarsia.maintain.system.Systems;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -70,6 +72,26 @@ public final class BackendArguments {
     return text;
   }
 
+  /** {@code --bind}, for a list of strings. */
+  static OptionSpec.Builder binds() {
+    return OptionSpec.builder("--bind")
+        .arity("1")
+        .paramLabel("FILE:PATH")
+        .description(
+            "Let the programs of the named images read this host's file or directory FILE at PATH, for"
+                + " example for a repository's password. It is not stored. Repeatable.")
+        .auxiliaryTypes(String.class)
+        .converters(BackendArguments::bind);
+  }
+
+  private static String bind(String text) {
+    if (!Bind.isValid(text)) {
+      throw new TypeConversionException(
+          "--bind takes FILE:PATH with an absolute PATH, as in auth.conf:/etc/apt/auth.conf");
+    }
+    return text;
+  }
+
   /** {@code --allow-address}, for a list of {@link AllowedAddress}. */
   public static OptionSpec.Builder addresses() {
     return AllowAddressOption.spec("They find it at the same address.");
@@ -82,7 +104,8 @@ public final class BackendArguments {
       LiveImages images,
       @Nullable BackendKind kind,
       List<String> variables,
-      List<AllowedAddress> addresses) {
+      List<AllowedAddress> addresses,
+      BindSource binds) {
     Map<String, String> host = program.streams().environment();
     Map<String, String> named = new HashMap<>();
     for (String variable : variables) {
@@ -100,6 +123,7 @@ public final class BackendArguments {
             kind,
             NetworkAccess.of(addresses),
             named,
+            binds,
             Path.of(host.getOrDefault("TMPDIR", "/var/tmp")),
             choice -> {
               if (told.add(choice)) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param devices for each block device, its name and its aliases below {@code /dev}, with spaces
  *     between them
  * @param mayLabel whether the program may set SELinux labels
+ * @param memory a directory in memory for all of the scripts' cache except the downloads; or empty
  */
 public record Confinement(
     String root,
@@ -20,4 +21,23 @@ public record Confinement(
     String hostName,
     String kernelOptions,
     List<String> devices,
-    boolean mayLabel) {}
+    boolean mayLabel,
+    String memory,
+    List<Mount> binds) {
+  /**
+   * Files that the program sees read-only, and that exist only in memory.
+   *
+   * @param path in the image, without links. Outside {@code /run}, it must exist
+   */
+  public record Mount(String path, List<BoundFile> files) {}
+
+  /**
+   * @param name empty for the top of a mount; otherwise it starts with a slash
+   */
+  public record BoundFile(String name, int mode, String content) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+}

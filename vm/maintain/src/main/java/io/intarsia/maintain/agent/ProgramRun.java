@@ -64,12 +64,20 @@ final class ProgramRun {
       request.addAll(List.of(confinement.scripts(), confinement.hostName()));
       request.add(confinement.kernelOptions());
       request.addAll(List.of(words(confinement.devices().stream()), confinement.mayLabel()));
+      request.add(confinement.memory());
     }
     request.add(words(program.arguments().stream()));
     request.add(
         words(program.variables().entrySet().stream().map(e -> e.getKey() + "=" + e.getValue())));
     Program.Terminal terminal = program.streams().terminal();
     request.addAll(List.of(terminal.streams(), terminal.rows(), terminal.columns()));
+    if (confinement != null) {
+      for (Confinement.Mount mount : confinement.binds()) {
+        for (Confinement.BoundFile file : mount.files()) {
+          request.addAll(List.of(mount.path(), file.name(), file.mode(), file.content()));
+        }
+      }
+    }
     return request;
   }
 

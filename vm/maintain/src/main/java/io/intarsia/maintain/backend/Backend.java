@@ -40,6 +40,9 @@ public interface Backend extends Closeable {
   /** Makes the present files of such a directory available to the agent, and returns its path. */
   String share(Path scratch) throws IOException;
 
+  /** An empty directory on which to mount another file system, which ends with the back end. */
+  String spareMountPoint();
+
   /** The network of the image's programs. */
   GuestNetwork network() throws IOException;
 

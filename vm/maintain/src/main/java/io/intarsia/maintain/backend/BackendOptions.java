@@ -1,6 +1,7 @@
 package io.intarsia.maintain.backend;
 
 import io.intarsia.boot.network.NetworkAccess;
+import io.intarsia.maintain.bind.BindSource;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ public record BackendOptions(
     @Nullable BackendKind kind,
     NetworkAccess network,
     Map<String, String> variables,
+    BindSource binds,
     Path temporary,
     Consumer<String> choices,
     Consumer<String> warnings) {}

@@ -74,6 +74,19 @@ final class PartDisk extends AbstractSource implements WritableDisk {
 
   @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+    if (usage.credentials().isEmpty()) {
+      store(offset, source, sourceOffset, length);
+      return;
+    }
+    // A failed write would keep the guest's file system from being unmounted cleanly.
+    byte[] masked = usage.credentials().apply(source, sourceOffset, sourceOffset + length);
+    if (!Arrays.equals(masked, 0, length, source, sourceOffset, sourceOffset + length)) {
+      usage.maskedCredential();
+    }
+    store(offset, masked, 0, length);
+  }
+
+  private void store(long offset, byte[] source, int sourceOffset, int length) throws IOException {
     change(
         offset,
         length,

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.disk;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.bind.Mask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -8,11 +9,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the open files of each part of a live image, and the writes to them. Thread-safe. */
 public final class PartUsage {
+  private final Mask credentials;
+  private boolean hasMaskedCredential;
   private int open;
   private int running;
   private boolean wasUsed;
   private long writes;
   private @Nullable IOException writeFailure;
+
+  public PartUsage(Mask credentials) {
+    this.credentials = credentials;
+  }
+
+  /** What must never be written to the disk. */
+  Mask credentials() {
+    return credentials;
+  }
+
+  synchronized void maskedCredential() {
+    hasMaskedCredential = true;
+  }
+
+  /** Whether a write was altered, because it contained a credential. */
+  public synchronized boolean hasMaskedCredential() {
+    return hasMaskedCredential;
+  }
 
   public synchronized void opened() {
     open++;

@@ -35,6 +35,7 @@ import java.util.Set;
  *     parts/             the partitions as files
  *     agent/             the agent's files, while it starts
  *     root/              the system
+ *     spare/             the package manager's files, if they must stay in memory
  * </pre>
  */
 public final class WorkDirectory implements AutoCloseable {
@@ -67,6 +68,7 @@ public final class WorkDirectory implements AutoCloseable {
         WorkDirectory work = new WorkDirectory(path, lock);
         Files.createDirectory(work.parts());
         Files.createDirectory(work.root());
+        Files.createDirectory(work.spare());
         work.makeShared();
         return work;
       }
@@ -118,6 +120,10 @@ public final class WorkDirectory implements AutoCloseable {
   /** The mount point of the system. */
   public Path root() {
     return path.resolve("root");
+  }
+
+  public Path spare() {
+    return path.resolve("spare");
   }
 
   /** Creates a directory for large files. The caller deletes it before it creates another. */
@@ -194,7 +200,7 @@ public final class WorkDirectory implements AutoCloseable {
     if (Files.exists(directory.resolve(AGENT))) {
       FileTrees.delete(directory.resolve(AGENT));
     }
-    for (String name : List.of("parts", "root", LOCK, "")) {
+    for (String name : List.of("parts", "root", "spare", LOCK, "")) {
       try {
         Files.deleteIfExists(directory.resolve(name));
       } catch (NoSuchFileException e) {

@@ -6,6 +6,7 @@ import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.FixedDirectory;
 import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.bind.Mask;
 import io.intarsia.maintain.disk.PartUsage;
 import io.intarsia.maintain.host.HostUser;
 import io.intarsia.maintain.host.PrivateRoot;
@@ -29,7 +30,7 @@ public final class RawDiskFiles implements AutoCloseable {
 
   private final List<DiskFile> files = new ArrayList<>();
   private final List<Path> paths = new ArrayList<>();
-  private final PartUsage usage = new PartUsage();
+  private final PartUsage usage = new PartUsage(Mask.NONE);
   private final AtomicReference<@Nullable LibraryException> failure = new AtomicReference<>();
   private final WorkDirectory work;
   private @Nullable Mount mount;

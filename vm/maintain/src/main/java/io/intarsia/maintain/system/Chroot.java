@@ -3,6 +3,7 @@ package io.intarsia.maintain.system;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
+import io.intarsia.maintain.agent.Call;
 import io.intarsia.maintain.agent.CapturedStreams;
 import io.intarsia.maintain.agent.Confinement;
 import io.intarsia.maintain.agent.FileStatus;
@@ -12,6 +13,9 @@ import io.intarsia.maintain.agent.Program;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.bind.Bind;
+import io.intarsia.maintain.bind.Mask;
+import io.intarsia.maintain.bind.MaskedStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +55,9 @@ final class Chroot {
   private final List<TemporaryFile> temporary = new ArrayList<>();
   private boolean isPrepared;
   private String kernelOptions = "";
+  private List<Bind> binds = List.of();
+  private Mask mask = Mask.NONE;
+  private String memory = "";
 
   Chroot(
       Backend backend,
@@ -66,6 +73,20 @@ final class Chroot {
     this.log = log;
   }
 
+  /** Sets the binds, and what to hide in the programs' output. */
+  void bind(List<Bind> binds, Mask mask) {
+    this.binds = binds;
+    this.mask = mask;
+  }
+
+  List<Bind> binds() {
+    return binds;
+  }
+
+  Mask mask() {
+    return mask;
+  }
+
   boolean isPrepared() {
     return isPrepared;
   }
@@ -74,6 +95,10 @@ final class Chroot {
   void prepare(String kernelOptions) throws IOException {
     this.kernelOptions = kernelOptions;
     isPrepared = true;
+    if (!binds.isEmpty()) {
+      memory = backend.spareMountPoint();
+      backend.agent().ownFiles().call(Call.MOUNT, "tmpfs", memory, "tmpfs", 0, "size=2g,mode=700");
+    }
     TemporaryFile.forPackages(files, backend.network().resolvConf(), temporary::add);
     if (files.targetType("/bin/sh") == FileStatus.FILE) {
       try (ImageFile file = files.open(files.resolve("/bin/sh"))) {
@@ -99,14 +124,19 @@ final class Chroot {
       Map<String, String> variables,
       Program.Streams streams,
       Duration timeout,
-      String scripts)
+      String scripts,
+      List<Confinement.Mount> bound)
       throws IOException {
     MachineId machine = new MachineId(files);
     GrubAnswers grub = new GrubAnswers(files);
     FileStatus.Time kernels = BootCheck.kernelsModified(files);
-    int status =
-        execute(
-            new Program(command, environment(variables), log.copying(streams), timeout), scripts);
+    int status;
+    // A script's standard output is its report, which must stay intact.
+    Mask ofOutput = scripts.isEmpty() ? mask : Mask.NONE;
+    try (MaskedStreams masked = new MaskedStreams(log.copying(streams), ofOutput, mask)) {
+      status =
+          execute(new Program(command, environment(variables), masked, timeout), scripts, bound);
+    }
     if (status == 0 && BootCheck.isOutdated(files, kernels)) {
       succeeds(List.of("/usr/sbin/update-grub"));
     }
@@ -127,26 +157,27 @@ final class Chroot {
   }
 
   private boolean succeeds(List<String> command) throws IOException {
-    return execute(silent(command, environment(Map.of())), "") == 0;
+    return execute(silent(command, environment(Map.of())), "", List.of()) == 0;
   }
 
   private static Program silent(List<String> command, Map<String, String> variables) {
     return new Program(command, variables, CapturedStreams.silent(), OpenSystem.TIMEOUT);
   }
 
-  private int execute(Program program, String scripts) throws IOException {
+  private int execute(Program program, String scripts, List<Confinement.Mount> bound)
+      throws IOException {
     String missing = missingMountPoint();
     if (missing != null) {
       throw new LibraryException(
           "the image has no directory " + missing + ", so its programs cannot run");
     }
-    return backend.agent().run(program, confinement(scripts, false));
+    return backend.agent().run(program, confinement(scripts, false, bound));
   }
 
   /** Runs a program that may set SELinux labels, and returns whether it succeeded. */
   boolean label(List<String> command) throws IOException {
     return missingMountPoint() == null
-        && backend.agent().run(silent(command, VARIABLES), confinement("", true)) == 0;
+        && backend.agent().run(silent(command, VARIABLES), confinement("", true, List.of())) == 0;
   }
 
   private @Nullable String missingMountPoint() throws IOException {
@@ -158,7 +189,8 @@ final class Chroot {
     return null;
   }
 
-  private Confinement confinement(String scripts, boolean mayLabel) throws IOException {
+  private Confinement confinement(String scripts, boolean mayLabel, List<Confinement.Mount> bound)
+      throws IOException {
     String name = files.read("/etc/hostname", MAX_HOST_NAME);
     return new Confinement(
         backend.root(),
@@ -167,7 +199,9 @@ final class Chroot {
         name != null && name.strip().matches("[A-Za-z0-9.-]+") ? name.strip() : "localhost",
         RawText.encode(kernelOptions),
         GuestDevices.describe(backend, mounts),
-        mayLabel);
+        mayLabel,
+        memory,
+        bound);
   }
 
   /** The paths under which the image's programs have seen its logical volumes. */

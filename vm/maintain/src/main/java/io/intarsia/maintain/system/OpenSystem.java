@@ -1,15 +1,19 @@
 package io.intarsia.maintain.system;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.maintain.agent.CapturedStreams;
 import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.Program;
 import io.intarsia.maintain.agent.UserStreams;
 import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.bind.Bind;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.PartUsage;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,30 +109,59 @@ public final class OpenSystem implements AutoCloseable {
    * @param redirectsOutput whether to redirect standard output to standard error
    */
   public int runCommand(List<String> command, boolean redirectsOutput) throws IOException {
-    Chroot prepared = prepared();
+    prepare();
     try (UserStreams streams = new UserStreams(redirectsOutput)) {
       if (!streams.isInteractive()) {
-        return prepared.run(command, Map.of(), streams, TIMEOUT, "");
+        return run(command, Map.of(), streams, TIMEOUT, "");
       }
       Map<String, String> terminal = Map.of("TERM", System.getenv().getOrDefault("TERM", "dumb"));
-      return prepared.run(command, terminal, streams, INTERACTIVE_TIMEOUT, "");
+      return run(command, terminal, streams, INTERACTIVE_TIMEOUT, "");
     }
   }
 
   /** Runs one of the image's programs without input. The user sees its standard error. */
   public int run(List<String> command) throws IOException {
-    return prepared().run(command, Map.of(), new CapturedStreams("", true), TIMEOUT, "");
+    return run(command, Map.of(), new CapturedStreams("", true), TIMEOUT, "");
   }
 
-  /** The temporary files for packages do not count as a change. */
-  Chroot prepared() throws IOException {
-    if (!chroot.isPrepared()) {
-      boolean wasChanged = isChanged();
-      chroot.prepare(menu.entry().options());
-      mounts.sync();
-      initialWrites = wasChanged ? initialWrites : usage.writes();
+  /** As {@link Chroot#run}, with the image's binds. */
+  int run(
+      List<String> command,
+      Map<String, String> variables,
+      Program.Streams streams,
+      Duration timeout,
+      String scripts)
+      throws IOException {
+    prepare();
+    if (chroot.binds().isEmpty()) {
+      return chroot.run(command, variables, streams, timeout, scripts, List.of());
     }
-    return chroot;
+    BindPoints points = new BindPoints(files());
+    try (Closeable _ = () -> withoutCounting(points::remove)) {
+      for (Bind bind : chroot.binds()) {
+        withoutCounting(() -> points.add(bind));
+      }
+      return chroot.run(command, variables, streams, timeout, scripts, points.mounts());
+    }
+  }
+
+  /** Hides the contents of the binds in a script's report. */
+  String masked(String text) {
+    return chroot.mask().apply(text);
+  }
+
+  private void prepare() throws IOException {
+    if (!chroot.isPrepared()) {
+      withoutCounting(() -> chroot.prepare(menu.entry().options()));
+    }
+  }
+
+  /** For temporary files, which do not count as a change. */
+  private void withoutCounting(IoAction action) throws IOException {
+    boolean wasChanged = isChanged();
+    action.run();
+    mounts.sync();
+    initialWrites = wasChanged ? initialWrites : usage.writes();
   }
 
   /** Writes all changes to the disk, and throws if any has been lost. */
@@ -148,6 +181,10 @@ public final class OpenSystem implements AutoCloseable {
 
   /** Throws if a write has failed. Unmounting writes too, so call this after {@link #close}. */
   public void requireNoLostWrites() throws LibraryException {
+    if (usage.hasMaskedCredential()) {
+      throw new BadChangeException(
+          "a program has copied a password or key from a bind into the image, so no version was created; write such copies to /run");
+    }
     usage.requireNoLostWrites();
   }
 

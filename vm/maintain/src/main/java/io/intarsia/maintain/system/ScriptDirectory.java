@@ -60,7 +60,7 @@ public final class ScriptDirectory implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("/bin/sh", "/run/packages/" + script));
     command.addAll(arguments);
     String shared = system.backend().share(path);
-    int status = system.prepared().run(command, VARIABLES, streams, timeout, shared);
+    int status = system.run(command, VARIABLES, streams, timeout, shared);
     output = streams.outputText();
     return status;
   }
@@ -84,6 +84,11 @@ public final class ScriptDirectory implements AutoCloseable {
   /** The standard output of the latest script. */
   public String output() {
     return output;
+  }
+
+  /** Hides the contents of binds in a part of the {@link #output} that is to be shown or kept. */
+  public String masked(String text) {
+    return system.masked(text);
   }
 
   @Override

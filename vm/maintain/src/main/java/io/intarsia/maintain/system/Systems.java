@@ -16,8 +16,11 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.backend.BackendOptions;
+import io.intarsia.maintain.bind.Bind;
+import io.intarsia.maintain.bind.Secrets;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.Part;
+import io.intarsia.maintain.disk.PartUsage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,11 +92,15 @@ public record Systems(
           library.coverage().ofPath(new PathReference(version, place, new byte[] {'/'}));
       List<Part> parts = new ArrayList<>(List.of(Part.whole(layout)));
       parts.addAll(plan.parts());
-      LiveDisk disk = new LiveDisk(images, live, parts);
+      List<Bind> binds = scope.runsPrograms ? options.binds().of(version, scope.merged) : List.of();
+      Bind.requireSmall(binds);
+      Secrets secrets = Secrets.of(binds);
+      LiveDisk disk = new LiveDisk(images, live, parts, new PartUsage(secrets.onDisk()));
       Backend backend = start(disk, scope.runsPrograms, scope.merged);
       SystemMounts mounts = new SystemMounts(backend, disk, plan);
       Chroot chroot =
           new Chroot(backend, mounts, options.variables(), () -> architecture(version), log);
+      chroot.bind(binds, secrets.inOutput());
       return OpenSystem.mount(backend, disk, mounts, chroot, stored, unexamined);
     }
   }

@@ -98,9 +98,10 @@ final class UpdateScript {
       case "remove" -> pending.add(value + REMOVED);
       case "keep" -> omissions.add(new Omission(Omission.Cause.KEPT_BACK, value));
       case "frozen" -> omissions.add(new Omission(Omission.Cause.FROZEN, value));
-      case "unreachable" -> omissions.add(new Omission(Omission.Cause.UNREACHABLE, value));
+      case "unreachable" ->
+          omissions.add(new Omission(Omission.Cause.UNREACHABLE, directory.masked(value)));
       case "snap" -> omissions.add(new Omission(Omission.Cause.SNAP, value));
-      case "warn" -> warnings.accept(value);
+      case "warn" -> warnings.accept(directory.masked(value));
       case "unchanged" -> pending.clear();
       default -> {}
     }

@@ -41,7 +41,7 @@ def answer(channel: Channel, name: bytes, arguments: list[Value]) -> None:
     if name == b'run':
         programs.run(channel, programs.Command(arguments))
     elif name == b'run_confined':
-        confinement.run(channel, confinement.Environment(arguments[:7]), programs.Command(arguments[7:]))
+        confinement.run(channel, confinement.Environment(arguments[:8], arguments[13:]), programs.Command(arguments[8:13]))
     elif name not in programs.WHILE_RUNNING:  # those can arrive just after a program has ended
         channel.send([0, *(files.CALLS[name](*arguments) or [])])
 

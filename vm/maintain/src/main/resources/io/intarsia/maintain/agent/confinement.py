@@ -21,10 +21,12 @@ DEVICE_LINKS = {b'fd': b'/proc/self/fd', b'stdin': b'/proc/self/fd/0', b'stdout'
 class Environment:
     """Confinement.java describes the fields."""
 
-    def __init__(self, values: list[Value]) -> None:
+    def __init__(self, values: list[Value], bound: list[Value]) -> None:
         self.root, self.network, self.scripts, self.host_name, self.kernel_options = map(data, values[:5])
         self.devices = [line.split() for line in words(values[5])]
         self.may_label = bool(number(values[6]))
+        self.memory = data(values[7])
+        self.bound = [(data(bound[i]), data(bound[i + 1]), number(bound[i + 2]), data(bound[i + 3])) for i in range(0, len(bound), 4)]
 
 
 def mount_sys() -> None:
@@ -39,6 +41,39 @@ def mount_run(scripts: bytes) -> None:
     for name, flags in ((b'packages', MS_RDONLY), (b'cache', 0)) if scripts else ():
         os.mkdir(b'run/' + name, 0o755)
         linux.bind(scripts + b'/' + name, b'run/' + name, flags | MS_NOSUID | MS_NODEV)
+
+
+def mount_cache_in_memory(scripts: bytes, memory: bytes) -> None:
+    """Package lists, logs and temporary files may contain the URLs of bound sources. Only the downloads go to a disk."""
+    cache = memory + b'/' + os.path.basename(scripts)
+    os.makedirs(cache, 0o755, exist_ok=True)
+    linux.bind(cache, b'run/cache', MS_NOSUID | MS_NODEV)
+    for name in b'/archives', b'/dnf':
+        for directory in scripts + b'/cache', cache:
+            os.makedirs(directory + name, 0o755, exist_ok=True)
+        linux.bind(scripts + b'/cache' + name, b'run/cache' + name, MS_NOSUID | MS_NODEV)
+
+
+def mount_binds(bound: list[tuple[bytes, bytes, int, bytes]]) -> None:
+    """The files are in a ramfs, which is never swapped out, and which ends with the program's namespace."""
+    stage = b'dev/shm'
+    linux.mount(b'ramfs', stage, b'ramfs', MS_NOSUID | MS_NODEV)
+    for path, name, mode, content in bound:
+        create(stage + path + name, mode, content)
+    for path, name, mode, _ in bound:
+        if not name:
+            if path.startswith(b'/run/'):
+                create(b'.' + path, mode, b'')
+            linux.bind(stage + path, b'.' + path, MS_RDONLY | MS_NOSUID | MS_NODEV)
+    linux.call('umount', stage)
+
+
+def create(path: bytes, mode: int, content: bytes) -> None:
+    os.makedirs(path if stat.S_ISDIR(mode) else os.path.dirname(path), exist_ok=True)
+    if not stat.S_ISDIR(mode):
+        with open(path, 'wb') as file:
+            file.write(content)
+    os.chmod(path, stat.S_IMODE(mode))
 
 
 def mount_dev(devices: list[list[bytes]]) -> None:
@@ -96,6 +131,10 @@ def prepare(environment: Environment) -> None:
     mount_sys()
     mount_run(environment.scripts)
     mount_dev(environment.devices)
+    if environment.scripts and environment.memory:
+        mount_cache_in_memory(environment.scripts, environment.memory)
+    if environment.bound:
+        mount_binds(environment.bound)
 
 
 def run(channel: Channel, environment: Environment, command: programs.Command) -> None:

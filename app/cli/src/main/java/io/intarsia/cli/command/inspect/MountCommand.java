@@ -30,6 +30,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.backend.BackendKind;
+import io.intarsia.maintain.bind.BindSource;
 import io.intarsia.maintain.edit.FlushImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +203,7 @@ public final class MountCommand extends LibraryCommand {
       try (LiveImages images = new LiveImages(library)) {
         WritableMount.run(
             BackendArguments.systems(
-                program, library, images, backend.orNull(), List.of(), List.of()),
+                program, library, images, backend.orNull(), List.of(), List.of(), BindSource.NONE),
             first.get(),
             directory,
             keepHostKeys.get(),

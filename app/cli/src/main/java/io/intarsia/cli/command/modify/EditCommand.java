@@ -202,6 +202,7 @@ public final class EditCommand extends DiskServingCommand {
         noMount.get() && !DiskCommand.hasPlaceholder(command()),
         "with --no-mount, the command needs an argument {} or --OPTION={} for the disks, as in"
             + " 'virt-customize --format=raw --add={}'");
+    refuseIf(!binds().isEmpty() && !inside.get(), "--bind requires --chroot");
     refuseIf(retry.get() && !isBatch(), "--retry requires several images, --all or --derived-from");
     refuseIf(!target.isAbsent() && isBatch(), "--as requires a single image to edit");
     references();
@@ -235,6 +236,11 @@ public final class EditCommand extends DiskServingCommand {
     String name = userAndFile.substring(userAndFile.indexOf(':') + 1);
     String home = program.streams().environment().get("HOME");
     return Path.of(home != null && name.startsWith("~/") ? home + name.substring(1) : name);
+  }
+
+  @Override
+  protected List<String> namedImages() throws LibraryException {
+    return references().stream().map(ImageReference::name).toList();
   }
 
   @Override

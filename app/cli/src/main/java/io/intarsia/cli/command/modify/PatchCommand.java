@@ -91,6 +91,11 @@ public final class PatchCommand extends ImageOptionsCommand {
   }
 
   @Override
+  protected List<String> namedImages() {
+    return names.get();
+  }
+
+  @Override
   protected LibraryServices open() throws IOException {
     return program.stores().withLocalClones(super.open());
   }

@@ -19,6 +19,7 @@ import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 public final class RebaseCommand extends DiskServingCommand {
@@ -94,6 +95,11 @@ public final class RebaseCommand extends DiskServingCommand {
         !isOne && !isMany,
         "specify an image and its base, as in 'rebase web --onto debian', or use"
             + " --derived-from alone");
+  }
+
+  @Override
+  protected List<String> namedImages() {
+    return image.isAbsent() ? List.of() : List.of(image.get().name());
   }
 
   @Override

@@ -142,6 +142,11 @@ public final class HostKernel implements Backend {
   }
 
   @Override
+  public String spareMountPoint() {
+    return RawText.encode(work.spare());
+  }
+
+  @Override
   public NetworkNamespace network() throws IOException {
     if (network == null) {
       String qemu = Emulator.ofHost().program();

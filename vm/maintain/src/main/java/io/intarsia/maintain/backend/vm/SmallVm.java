@@ -197,6 +197,11 @@ public final class SmallVm implements Backend {
   }
 
   @Override
+  public String spareMountPoint() {
+    return "/spare";
+  }
+
+  @Override
   public GuestNetwork network() {
     return Objects.requireNonNull(network);
   }

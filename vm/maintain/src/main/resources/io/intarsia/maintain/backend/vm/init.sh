@@ -4,7 +4,7 @@
 set -e
 /busybox/busybox --install -s /busybox
 export PATH=/busybox
-mkdir -p /dev /etc /image /proc /run/lock /scratch /sys /tmp
+mkdir -p /dev /etc /image /proc /run/lock /scratch /spare /sys /tmp
 mount -t proc proc /proc
 mount -t sysfs sysfs /sys
 mount -t devtmpfs devtmpfs /dev
