@@ -598,7 +598,8 @@ class PackageUpdateTest {
     return new Systems(
         library,
         images,
-        new BackendOptions(kind, network, Map.of(), (_, _) -> binds, temporary, _ -> {}, _ -> {}));
+        new BackendOptions(
+            kind, network, Map.of(), (_, _, _) -> binds, temporary, _ -> {}, _ -> {}));
   }
 
   private UpdateResult update(String image, boolean proceeds) throws IOException {

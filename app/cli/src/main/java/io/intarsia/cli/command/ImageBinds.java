@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 record ImageBinds(Intarsia program, Library library, List<Bind> given, List<String> named)
     implements BindSource {
   @Override
-  public List<Bind> of(ImageReference version, List<ImageReference> merged) throws IOException {
+  public List<Bind> of(ImageReference version, List<ImageReference> merged, VersionTrust commands)
+      throws IOException {
     BindSettings settings = BindSettings.read(program).get(version.name());
     List<Bind> binds = new ArrayList<>(named.contains(version.name()) ? given : List.of());
     if (settings == null && binds.isEmpty()) {
@@ -44,7 +45,13 @@ record ImageBinds(Intarsia program, Library library, List<Bind> given, List<Stri
     List<String> trusted = settings == null ? List.of() : settings.trusted();
     if (!binds.isEmpty() && !trusted.contains("*")) {
       for (ImageReference each : Stream.concat(Stream.of(version), merged.stream()).toList()) {
-        requireTrusted(image, each, trusted);
+        VersionDetails details = library.show(each);
+        if (!details.isTrusted()) {
+          requireAllowed(image, "a program in " + each, details.knownTrust(), trusted);
+        }
+      }
+      if (!commands.equals(VersionTrust.ADMINISTRATOR)) {
+        requireAllowed(image, "the saved command of --run", commands, trusted);
       }
     }
     return binds;
@@ -65,17 +72,15 @@ record ImageBinds(Intarsia program, Library library, List<Bind> given, List<Stri
     }
   }
 
-  private void requireTrusted(ImageSummary image, ImageReference version, List<String> trusted)
-      throws IOException {
-    VersionDetails details = library.show(version);
-    VersionTrust trust = details.knownTrust();
+  private void requireAllowed(
+      ImageSummary image, String reader, VersionTrust trust, List<String> trusted)
+      throws LibraryException {
     boolean isOfUser = trust.source() == VersionTrust.Source.USER;
-    if (!details.isTrusted()
-        && !(isOfUser && (trust.user().equals(image.owner()) || trusted.contains(trust.user())))) {
+    if (!(isOfUser && (trust.user().equals(image.owner()) || trusted.contains(trust.user())))) {
       throw new LibraryException(
-          "the programs of %s could read the binds of '%s', but %s; to allow that, set id = %d and trust = [\"%s\"] under [%s] in %s"
+          "%s could read the binds of '%s', but %s; to allow that, set id = %d and trust = [\"%s\"] under [%s] in %s"
               .formatted(
-                  version,
+                  reader,
                   image.name(),
                   trust.reason(),
                   image.id(),

@@ -12,6 +12,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
@@ -43,6 +44,7 @@ class ImageBindsTest {
   private final Path secret;
   private final long id;
   private List<Bind> given = List.of();
+  private VersionTrust commands = VersionTrust.ADMINISTRATOR;
 
   ImageBindsTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
@@ -90,7 +92,7 @@ class ImageBindsTest {
       others.add(ImageReference.parse(each));
     }
     return new ImageBinds(program, library, given, List.of("web"))
-        .of(ImageReference.parse(version), others).stream().map(Bind::path).toList();
+        .of(ImageReference.parse(version), others, commands).stream().map(Bind::path).toList();
   }
 
   @Test
@@ -127,6 +129,14 @@ class ImageBindsTest {
 
     configure("trust = ['*']\nid = " + id);
     assertThat(paths("web@3")).containsExactly("/auth");
+  }
+
+  @Test
+  void soDoTheCommandsThatTheyHaveSaved() throws IOException {
+    commands = VersionTrust.ofUser(ANNA.name());
+    assertThat(paths("web@1")).containsExactly("/auth");
+    commands = VersionTrust.ofUser(BOB.name());
+    assertThatThrownBy(() -> paths("web@1")).hasMessageContainingAll("--run", "the user bob.test");
   }
 
   @Test

@@ -92,7 +92,8 @@ public record Systems(
           library.coverage().ofPath(new PathReference(version, place, new byte[] {'/'}));
       List<Part> parts = new ArrayList<>(List.of(Part.whole(layout)));
       parts.addAll(plan.parts());
-      List<Bind> binds = scope.runsPrograms ? options.binds().of(version, scope.merged) : List.of();
+      List<Bind> binds =
+          scope.runsPrograms ? options.binds().of(version, scope.merged, trust) : List.of();
       Bind.requireSmall(binds);
       Secrets secrets = Secrets.of(binds);
       LiveDisk disk = new LiveDisk(images, live, parts, new PartUsage(secrets.onDisk()));
