@@ -411,14 +411,15 @@ class PackageUpdateTest {
   }
 
   @Test
-  void failsIfASourceIsUnreachableOrThereIsNone() {
+  void reportsAnUnreachableSourceAndFailsIfThereIsNone() throws IOException {
     mirror.publish("app", "1");
     checkIn(
         "cp -r ../mirror srv; echo 'deb [trusted=yes] file:/srv ./' >>etc/apt/sources.list",
         "app_1");
     mirror.close();
-    assertThatThrownBy(() -> update("base", true))
-        .hasMessageContainingAll("could not check for updates", "Failed to fetch http://127.0.0.1");
+    assertThat(update("base", true).omissions())
+        .singleElement()
+        .matches(each -> each.cause() == Cause.UNREACHABLE && each.name().contains("127.0.0.1"));
     cli.good("edit", "base", "--", "rm", "etc/apt/sources.list");
     assertThatThrownBy(() -> update("base", true)).hasMessageContaining("no package sources");
   }
