@@ -40,6 +40,10 @@
 @if(before != null)
 <a class="button quiet" href="${PageUrl.of("compare", before.substring(0, before.indexOf('@')), before.substring(before.indexOf('@') + 1), details.summary().image(), details.summary().version()).toString()}">Changes since ${before}</a>
 @endif
+!{var step = details.summary().status().patchStep();}
+@if(head.mayWrite() && step != null && step.inputs() != null)
+<a class="button quiet" href="${PageUrl.of("attempts", head.image().name(), step.inputs().attempt()).toString()}">Patch log</a>
+@endif
 @if(head.mayWrite() && !details.summary().isDefault())
 <form method="post" action="${head.of("default").toString()}"><button class="quiet">Set as default</button></form>
 @endif

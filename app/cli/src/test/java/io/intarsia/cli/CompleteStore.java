@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchInputs;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.EvidenceLog;
+import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupRecords;
@@ -20,6 +25,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.ServicePaths;
@@ -158,6 +164,18 @@ public final class CompleteStore implements AutoCloseable {
   private void useOtherServices(Library library) throws IOException {
     LocalServices.of(library)
         .reportScan("", List.of(ScanOutcome.of(new ImageReference("disk", 2), true, List.of("a"))));
+    ReleaseService releases = LocalServices.of(library).releases();
+    var inputs = new PatchInputs("0".repeat(16), "", "", "");
+    releases.recordAttempt(
+        "disk", new PatchAttempt(inputs, 2, null, PatchAttempt.Result.FAILED, "", List.of(), null));
+    EvidenceLog log = EvidenceLog.of("log");
+    releases.recordEvidence(
+        "disk",
+        inputs.attempt(),
+        EvidenceCodec.encode(
+            new PatchEvidence(
+                List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log)));
+    releases.recordTimer("host", null, List.of("disk"));
     // A plain mirror could not restore these settings.
     if (LocalServices.of(library).isEncrypted()) {
       good("notify", "--webhook", "http://127.0.0.1:" + webhook.getAddress().getPort());

@@ -9,7 +9,11 @@ import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.EvidenceLog;
+import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.live.LiveImages;
 import io.intarsia.testing.Privilege;
 import java.awt.image.BufferedImage;
@@ -129,6 +133,21 @@ class JsonDocumentsTest {
     check(command, run.out());
   }
 
+  /** The disks here have no package manager that could leave any. */
+  private void recordEvidence() throws IOException {
+    var advisories = List.of(new PatchEvidence.KnownAdvisory("CVE-1", "dash", "low", true));
+    var packages = List.of(new PatchEvidence.ChangedPackage("dash", null, "1"));
+    EvidenceLog log = EvidenceLog.of("log");
+    var evidence =
+        new PatchEvidence(
+            packages, advisories, advisories, List.of("/a.rpmnew"), List.of("a"), log, log, log);
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      ReleaseService releases = LibraryServices.of(library).releases();
+      releases.recordEvidence(
+          "disk", releases.attempts("disk", 1).getFirst().id(), EvidenceCodec.encode(evidence));
+    }
+  }
+
   /** Starts a server command, runs an action while it serves, and stops it. */
   private void runServing(String command, Runnable meanwhile, String... words) {
     List<String> all = new ArrayList<>(List.of("--json"));
@@ -200,6 +219,9 @@ class JsonDocumentsTest {
     run("patch --save", 0, "patch", "disk", "--save", "--firmware", "bios");
     run("patch", 1, "patch", "disk", "--no-boot", "--advisories", file);
     run("show", 0, "show", "disk");
+    recordEvidence();
+    run("show --attempts", 0, "show", "disk", "--attempts");
+    run("show --attempt", 0, "show", "disk", "--attempt", "latest");
     run("scan --advisories", 0, "scan", "disk", "derived", "--advisories", file);
     run("scan --with", 0, "scan", "disk", "--with", "ls");
     runOnLiveImages();

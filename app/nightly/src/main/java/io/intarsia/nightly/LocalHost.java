@@ -192,7 +192,7 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
 
   @Override
   public @Nullable Instant nextRun() {
-    return SystemdTimer.nextRun();
+    return SystemdTimer.nextRun("intarsia-backup.timer");
   }
 
   @Override

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Asks systemd whether and when it will run the packaged job. */
-final class SystemdTimer {
+/** Asks systemd whether and when it will run a packaged job. */
+public final class SystemdTimer {
   private static final Path SYSTEMD = Path.of("/run/systemd/system");
   private static final Pattern CALENDAR = Pattern.compile("OnCalendar=(.*?) ;");
   private static final Pattern TIME = Pattern.compile("([\\d-]{10}) ([\\d:]{8}) UTC");
@@ -28,7 +28,7 @@ final class SystemdTimer {
   private SystemdTimer() {}
 
   /** Null if the timer is not active. While its own run lasts, the random delay is left out. */
-  static @Nullable Instant nextRun() {
+  public static @Nullable Instant nextRun(String unit) {
     if (!Files.isDirectory(SYSTEMD)) {
       return null;
     }
@@ -40,7 +40,7 @@ final class SystemdTimer {
               "systemctl",
               "show",
               "--property=ActiveState,SubState,NextElapseUSecRealtime,TimersCalendar",
-              "intarsia-backup.timer");
+              unit);
       if (timer.lines().noneMatch("ActiveState=active"::equals)) {
         return null;
       }
@@ -109,8 +109,13 @@ final class SystemdTimer {
 
   /** Whether this process belongs to the service that the timer starts. */
   static boolean isItsService() {
+    return isService("intarsia-backup.service");
+  }
+
+  /** Whether this process belongs to a service. */
+  public static boolean isService(String unit) {
     try {
-      return Files.readString(Path.of("/proc/self/cgroup")).contains("/intarsia-backup.service");
+      return Files.readString(Path.of("/proc/self/cgroup")).contains("/" + unit);
     } catch (IOException e) {
       return false;
     }

@@ -7,6 +7,8 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.library.attempt.PatchTimers;
+import io.intarsia.library.attempt.RunSummaries;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.cache.CacheRequest;
@@ -232,6 +234,16 @@ final class LocalLibrary implements LocalServices {
   @Override
   public StoredFindings findings() {
     return new StoredFindings(workspaces);
+  }
+
+  @Override
+  public List<RunSummaries.Summary> patchSummaries(Instant now) throws IOException {
+    return workspaces.call(workspace -> new RunSummaries(workspace).list(now));
+  }
+
+  @Override
+  public List<PatchTimers.Stopped> stoppedPatchTimers(Instant now) throws IOException {
+    return workspaces.call(workspace -> new PatchTimers(workspace).stopped(now));
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.intarsia.library;
 
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.catalog.Image;
+import io.intarsia.library.attempt.PatchTimers;
+import io.intarsia.library.attempt.RunSummaries;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.directory.ServiceImages;
@@ -109,6 +111,12 @@ public interface LocalServices extends LibraryServices {
 
   /** The stored results of scans. */
   StoredFindings findings();
+
+  /** What the recent runs of {@code patch} have done with the user's images. */
+  List<RunSummaries.Summary> patchSummaries(Instant now) throws IOException;
+
+  /** The timers that have stopped patching the user's images. */
+  List<PatchTimers.Stopped> stoppedPatchTimers(Instant now) throws IOException;
 
   /** A summary of the library: damage, outdated images and space usage. */
   Overview overview() throws IOException;

@@ -65,6 +65,7 @@ public enum StoreFile {
   BACKUP_COPIES(ESSENTIAL, service("backup-copies/")),
   LATEST_NIGHTLY_RUNS(ESSENTIAL, service("nightly-latest/")),
   EARLIER_NIGHTLY_RUNS(ESSENTIAL, service("nightly-earlier/")),
+  PATCH_EVIDENCE(ESSENTIAL, service("evidence/")),
   SCAN_FINDINGS(ESSENTIAL, service("findings/")),
   REPLICATED_DETAILS(ESSENTIAL, service("mirrored"), PERMANENT),
   REPLICATED_ACCOUNTS(ESSENTIAL, service("mirrored-accounts"), PERMANENT),
@@ -124,6 +125,7 @@ public enum StoreFile {
   SCHEDULE(TEMPORARY, service("schedules/"), LOGGED_LATER),
   NOTIFIED(TEMPORARY, service("notified/"), LOGGED_LATER),
   NIGHTLY_PROGRESS(TEMPORARY, service("nightly-partial/"), LOGGED_LATER),
+  PATCH_RUNS(TEMPORARY, service("patch/"), LOGGED_LATER),
   USAGE(TEMPORARY, service("usage"), LOGGED_LATER),
   /** Locks, sessions, unfinished files and the reserve. */
   WORKING(TEMPORARY, below("", "reserve|(locks|sessions|tmp|restoring)/.+"), LOCAL, UNSEALED);

@@ -144,6 +144,13 @@ class PatchCommandTest {
     assertThat(strict.at("/0/scanBefore/fixable").asInt()).isPositive();
     assertThat(strict.at("/0/scanAfter/fixable").asInt()).isZero();
     assertThat(strict.at("/1/reason").asString()).contains("TEST-demo");
+    JsonNode evidence = cli.json("show", "base@2", "--attempt", "latest").get("evidence");
+    assertThat(evidence.get("packages").toString())
+        .contains("{\"name\":\"ssl\",\"from\":\"1\",\"to\":\"2\"}");
+    assertThat(evidence.get("fixed")).isNotEmpty();
+    assertThat(cli.json("show", "web", "--attempt", "latest").at("/evidence/output").asString())
+        .as("of the rebase")
+        .contains("Setting up ssl (2)");
 
     assertThat(patch(0, "web --no-boot --retry", "released").at("/0/scanAfter/fixable").asInt())
         .isEqualTo(1);
@@ -183,7 +190,11 @@ class PatchCommandTest {
         "app");
     assertThat(patch(1, "app --no-boot", "rejected").at("/0/reason").asString())
         .isEqualTo(
-            "the update of agent failed: no licence; to leave it out, run 'intarsia edit app --test-boot --chroot -- apt-mark hold agent'");
+            "the update of agent failed: no licence; to leave it out, run 'intarsia edit app --test-boot --chroot -- apt-mark hold agent'"
+                + "; for the log, run 'intarsia show app --attempt latest'");
+    assertThat(cli.good("show", "app", "--attempt", "latest"))
+        .asString()
+        .contains("Unpacking plugin1", "no licence");
 
     mirror.publish("big", "1");
     mirror.publishWith("yes | head -c 20M >opt/data", "big", "2");
@@ -192,7 +203,21 @@ class PatchCommandTest {
     cli.good("checkin", mirror.disk("web", fills, "big_1"), "web", "--derived-from", "base");
     assertThat(patch(1, "base web --no-boot", "released", "rejected").at("/1/reason").asString())
         .isEqualTo(
-            "the update of big failed: the image's file system / is full; make room with 'intarsia edit web --grow +1G'");
+            "the update of big failed: the image's file system / is full; make room with 'intarsia edit web --grow +1G'"
+                + "; for the log, run 'intarsia show web --attempt latest'");
+  }
+
+  @Test
+  void theEvidenceListsANewDefaultConfiguration() {
+    String conffile = "mkdir -p etc; echo /etc/app.conf >DEBIAN/conffiles; echo >etc/app.conf ";
+    mirror.publishWith(conffile + "1", "app", "1");
+    mirror.publishWith(conffile + "2", "app", "2");
+    cli.good("checkin", mirror.disk("app", "", "app_1"), "app");
+    cli.good("edit", "app", "--", "sh", "-c", "echo mine >etc/app.conf");
+    patch(0, "app --no-boot", "released");
+    assertThat(cli.json("show", "app", "--attempt", "latest").at("/evidence/newDefaults"))
+        .map(JsonNode::asString)
+        .containsExactly("/etc/app.conf.dpkg-dist");
   }
 
   @Test

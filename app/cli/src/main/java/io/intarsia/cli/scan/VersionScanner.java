@@ -80,7 +80,12 @@ public final class VersionScanner implements Closeable {
   }
 
   private static Vulnerability vulnerability(Finding finding) {
-    return new Vulnerability(finding.advisory.severity(), finding.isFixable(), finding.example());
+    return new Vulnerability(
+        finding.advisory.id(),
+        Finding.source(finding.installed),
+        finding.advisory.severity(),
+        finding.isFixable(),
+        finding.example());
   }
 
   @Override

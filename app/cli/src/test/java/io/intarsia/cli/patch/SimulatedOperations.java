@@ -21,6 +21,7 @@ import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
+import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,7 @@ final class SimulatedOperations implements PatchOperations {
 
   final List<ImageReference> booted = new ArrayList<>();
   List<String> feedProblems = List.of();
+  String chatter = "";
   int upstream = 1;
   int installations;
   boolean reportsServices = true;
@@ -242,6 +244,7 @@ final class SimulatedOperations implements PatchOperations {
       return new Upgraded(changes, omissions, null);
     }
     installations++;
+    log.write(("Setting up " + changes + "\n" + chatter).getBytes(StandardCharsets.UTF_8));
     if (!Collections.disjoint(changes, uninstallable)) {
       throw new BadChangeException("a script failed");
     }
@@ -276,7 +279,11 @@ final class SimulatedOperations implements PatchOperations {
         new VersionStatus.Scan(
             true, found.size(), new VersionStatus.Fixable(0, found.size(), 0, 0, 0), null);
     return new VersionScan(
-        List.of(),
+        found.stream()
+            .map(each ->
+                new VersionScan.Vulnerability(
+                    each, each.split(" ", 2)[0], Severity.LOW, true, each))
+            .toList(),
         feedProblems,
         feedProblems,
         List.of(),
@@ -297,7 +304,9 @@ final class SimulatedOperations implements PatchOperations {
       return new Booted(
           new VersionStatus.Boot(
               VersionStatus.Boot.Result.UNKNOWN, "timeout", false, List.of(), null),
-          "the host is overloaded");
+          "the host is overloaded",
+          "",
+          "");
     }
     booted.add(version);
     return new Booted(
@@ -309,7 +318,9 @@ final class SimulatedOperations implements PatchOperations {
             reportsServices,
             packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
             null),
-        null);
+        null,
+        version + " login:",
+        test == null ? "" : "output of " + test);
   }
 
   @Override

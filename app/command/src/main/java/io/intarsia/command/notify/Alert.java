@@ -44,8 +44,11 @@ public record Alert(
         "%s live images have problems with their journals"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
     PATCH("1 image could not be patched", "%s images could not be patched"),
+    PATCH_TIMER("Patching has stopped", "Patching has stopped on %s hosts"),
     SCAN("A scan has findings", "%s scans have findings"),
-    OUTDATED("1 image has an outdated base image", "%s images have an outdated base image");
+    OUTDATED("1 image has an outdated base image", "%s images have an outdated base image"),
+    /** It needs no attention, so it appears only in notifications. */
+    PATCHED("Images were patched", "Images were patched");
 
     private final String one;
     private final String several;
@@ -62,12 +65,12 @@ public record Alert(
 
     /** Its name in URLs, messages and files. */
     public String word() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Whether data is lost or at risk, or work has stopped. */
     public boolean isUrgent() {
-      return this != PATCH && this != SCAN && this != OUTDATED;
+      return this != PATCH && this != SCAN && this != OUTDATED && this != PATCHED;
     }
   }
 

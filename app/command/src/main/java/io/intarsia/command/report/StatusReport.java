@@ -77,7 +77,7 @@ public final class StatusReport {
     author(json, boot.by()).endObject();
   }
 
-  private static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
+  static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
     return json.put("by", by == null ? null : by.name())
         .put("at", by == null ? null : by.at().toString());
   }

@@ -195,6 +195,11 @@ public final class Dispatch {
       case RELEASE_DISCARD -> releases().discard(arg());
       case RELEASE_RECORD_ATTEMPT -> releases().recordAttempt(arg(), arg());
       case RELEASE_ATTEMPTS -> result = releases().attempts(arg(), intArg());
+      case RELEASE_RECORD_EVIDENCE -> releases().recordEvidence(arg(), arg(), arg());
+      case RELEASE_ATTEMPTS_WITH_EVIDENCE -> result = releases().attemptsWithEvidence(arg());
+      case RELEASE_EVIDENCE -> result = releases().evidence(arg(), arg());
+      case RELEASE_RECORD_RUN -> releases().recordRun(longArg(), arg(), booleanArg());
+      case RELEASE_RECORD_TIMER -> releases().recordTimer(arg(), arg(), arg());
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());

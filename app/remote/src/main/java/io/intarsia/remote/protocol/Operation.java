@@ -158,6 +158,11 @@ public enum Operation {
   RELEASE_DISCARD(ReleaseService.class),
   RELEASE_RECORD_ATTEMPT(ReleaseService.class),
   RELEASE_ATTEMPTS(ReleaseService.class),
+  RELEASE_RECORD_EVIDENCE(ReleaseService.class),
+  RELEASE_ATTEMPTS_WITH_EVIDENCE(ReleaseService.class),
+  RELEASE_EVIDENCE(ReleaseService.class),
+  RELEASE_RECORD_RUN(ReleaseService.class),
+  RELEASE_RECORD_TIMER(ReleaseService.class),
 
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),

@@ -83,6 +83,10 @@ public record HealthCheck(
           () -> NightlyAlerts.of(library.backups().latestRuns(), known, now));
       results.add(Kind.PATCH, AlertRules.patches(user, overview));
       results.check(
+          Kind.PATCH_TIMER,
+          "The record of the timers of patch",
+          () -> library.stoppedPatchTimers(now).stream().map(PatchAlerts::of).toList());
+      results.check(
           Kind.SCAN, "The list of findings", () -> AlertRules.findings(Threads.await(findings)));
       results.add(Kind.OUTDATED, AlertRules.outdated(outdated(user, overview), overview));
       if (use != null) {
@@ -107,6 +111,16 @@ public record HealthCheck(
       }
       return new HealthCheck(results.alerts, results.checked, overview.images().size(), known, use);
     }
+  }
+
+  /** Adds the summaries of recent runs of {@code patch}, for notifications. */
+  public HealthCheck withSummaries(LocalServices library, Instant now) {
+    Results results = new Results(new ArrayList<>(alerts), EnumSet.copyOf(checked));
+    results.check(
+        Kind.PATCHED,
+        "The record of the runs of patch",
+        () -> library.patchSummaries(now).stream().map(PatchAlerts::of).toList());
+    return new HealthCheck(results.alerts, results.checked, images, vms, use);
   }
 
   private static List<NightlyRun> runsIfReadable(LocalServices library) {

@@ -66,7 +66,7 @@ public enum Parameter {
     return switch (name) {
       case "image", "other", "name", "live" -> NAME;
       case "version", "to" -> VERSION;
-      case "disk", "job", "run", "upload", "token", "user", "work" -> WORD;
+      case "attempt", "disk", "job", "run", "upload", "token", "user", "work" -> WORD;
       case "path", "id", "member", "tag", "namespace", "kind", "element" -> TEXT;
       default ->
           throw new IllegalArgumentException("Parameter defines no validation for {" + name + "}");

@@ -42,7 +42,7 @@ record OwnerAlerts(LocalServices library, Mail mail) {
         // The administrator's alerts may name images that the owner cannot read.
         Principal user = new Principal(account.name(), account.groups(), account.administrator());
         try (LocalServices view = library.forUser(user)) {
-          own = owned(HealthCheck.of(view, null, now), account, images);
+          own = owned(HealthCheck.of(view, null, now).withSummaries(view, now), account, images);
         }
       }
       all.put(recipient(account, address), own);
@@ -61,14 +61,20 @@ record OwnerAlerts(LocalServices library, Mail mail) {
   private static HealthCheck owned(
       HealthCheck checkup, Account account, Map<String, Image> images) {
     List<Alert> alerts =
-        checkup.alerts().stream()
-            .filter(each -> {
-              String name = imageOf(each);
-              Image image = name == null ? null : images.get(name);
-              return image != null && image.owner().equals(account.name());
-            })
-            .toList();
+        checkup.alerts().stream().filter(each -> concerns(each, account, images)).toList();
     return new HealthCheck(alerts, checkup.checked(), 0, List.of(), null);
+  }
+
+  private static boolean concerns(Alert alert, Account account, Map<String, Image> images) {
+    return switch (alert.kind()) {
+      case PATCHED -> alert.subject().equals(account.name());
+      case PATCH_TIMER -> true; // the account's own view has only the timers that concern it
+      default -> {
+        String name = imageOf(alert);
+        Image image = name == null ? null : images.get(name);
+        yield image != null && image.owner().equals(account.name());
+      }
+    };
   }
 
   private static @Nullable String imageOf(Alert alert) {

@@ -154,6 +154,16 @@ public record ImageMarks(
             || user.name().equals(summary.owner())
             || (by != null && by.name().equals(user.name()));
     String patch = "intarsia patch " + summary.name();
+    List<Step> steps = new ArrayList<>();
+    if (image.newerStatus().state() == ReleaseState.WITHDRAWN) {
+      steps.add(new Command("To look for a newer update", patch));
+      steps.add(new Command("To install the withdrawn update again", patch + " --retry"));
+    } else {
+      steps.add(new Command("To try again", patch));
+    }
+    if (seesText) {
+      steps.add(new Link("Attempts and their logs", PageUrl.of("attempts", summary.name())));
+    }
     return new Mark(
         "patch",
         Level.PROBLEM,
@@ -163,11 +173,7 @@ public record ImageMarks(
             + (seesText ? ": " + problem.text() : "")
             + ".",
         problem.by(),
-        image.newerStatus().state() == ReleaseState.WITHDRAWN
-            ? List.of(
-                new Command("To look for a newer update", patch),
-                new Command("To install the withdrawn update again", patch + " --retry"))
-            : List.of(new Command("To try again", patch)));
+        steps);
   }
 
   /** Whether the problem only repeats the reason for the rejection. */

@@ -17,6 +17,8 @@ public final class StartPages {
           Page.get("findings", FindingsPage::show),
           Page.get("findings/{image}", FindingsPage::show),
           Page.post("findings/{image}", FindingsPage::accept),
+          Page.get("attempts/{image}", AttemptPages::list),
+          Page.get("attempts/{image}/{attempt}", AttemptPages::show),
           Page.get("notifications", NotificationsPage::show),
           Page.post("notifications", NotificationsPage::save),
           Page.post("notifications/test", NotificationsPage::test));

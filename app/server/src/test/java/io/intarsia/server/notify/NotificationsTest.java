@@ -43,6 +43,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -338,5 +339,48 @@ class NotificationsTest {
         .singleElement(InstanceOfAssertFactories.STRING)
         .contains("shop is derived from web@1")
         .doesNotContain("secret", "blog", "foreign", "--store");
+  }
+
+  @Test
+  void tellsEachOwnerOnceOfARunOfPatchAndOfItsStoppedTimer() throws IOException {
+    Wiser mailbox = Wiser.create(SMTPServer.port(0).bindAddress(InetAddress.getLoopbackAddress()));
+    mailbox.start();
+    try (AccountService accounts = Accounts.of(library)) {
+      String server = "smtp://127.0.0.1:" + mailbox.getServer().getPortAllocated();
+      Mail mail = Mail.of(List.of("ops@x.test"), "ops@x.test", server, null);
+      notifications.change(_ -> new NotifySettings(null, mail, null));
+      for (String name : List.of("anna", "bert", "carl")) {
+        var account = new Account(name + ".test", Set.of(), false);
+        accounts.addAccount(account.withEmail(name + "@x.test"), null);
+      }
+      List<String> images = List.of("anna-web", "bert-db", "anna-shop");
+      for (String image : images) {
+        library.checkIn(CheckInRequest.of(home.resolve("disk"), image), Progress.none());
+        library.setOwner(image, image.substring(0, 4) + ".test");
+        library.releases().recordRun(7, List.of(new ImageReference(image, 1)), false);
+        notifications.send(null, Instant.now());
+      }
+      library.releases().recordRun(7, List.of(), true);
+      library.releases().recordTimer("patcher", null, images);
+      for (int days : List.of(0, 0, 1, 3, 3, 5)) {
+        notifications.send(null, Instant.now().plus(Duration.ofDays(days)));
+      }
+    } finally {
+      mailbox.stop();
+    }
+    Map<String, List<String>> texts =
+        mailbox.getMessages().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.getEnvelopeReceiver(),
+                    Collectors.mapping(
+                        each ->
+                            new String(each.getData(), StandardCharsets.UTF_8).replace("=\r\n", ""),
+                        Collectors.toList())));
+    assertThat(texts).containsOnlyKeys("ops@x.test", "anna@x.test", "bert@x.test");
+    assertThat(texts.get("anna@x.test"))
+        .satisfiesExactly(
+            text -> assertThat(text).contains("anna-web@1, anna-shop@1").doesNotContain("bert"),
+            text -> assertThat(text).contains("patcher has not completed a run"));
   }
 }

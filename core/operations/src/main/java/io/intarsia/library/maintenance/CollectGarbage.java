@@ -4,6 +4,7 @@ import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.attempt.EvidenceFiles;
 import io.intarsia.library.boot.BootTraces;
 import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.index.IndexFiles;
@@ -139,6 +140,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
       text.forgetRemoved();
     }
     BootTraces.forgetRemoved(workspace);
+    new EvidenceFiles(workspace).deleteUnused();
     CachedValues.forgetRemoved(workspace);
     workspace.store().filePages().retain(workspace::keptManifests);
     ManifestCopies.deleteUnused(workspace);

@@ -3,8 +3,12 @@ package io.intarsia.library.status;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.PatchEvidence;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public interface ReleaseService {
   /** The most reports that {@link #record} takes at once. */
   int MAX_REPORTS = 1000;
+
+  /** The most that {@link #attempts} returns. */
+  int MAX_ATTEMPTS = 10_000;
 
   /** A change of a version's status. */
   record Report(ImageReference version, VersionStatus change) {}
@@ -77,10 +84,48 @@ public interface ReleaseService {
   void recordAttempt(String image, PatchAttempt attempt) throws IOException;
 
   /**
-   * Up to {@code limit} attempts to patch an image, and at most 100, the latest first. Like its
-   * candidates, they exist only for its writers.
+   * Up to {@code limit} attempts to patch an image, the latest first. Like its candidates, they
+   * exist only for its writers.
    */
   List<PatchAttempt> attempts(String image, int limit) throws IOException;
+
+  /** One of the {@link #attempts}; throws if there is none with that ID. */
+  default PatchAttempt attempt(String image, String id) throws IOException {
+    return attempts(image, MAX_ATTEMPTS).stream()
+        .filter(each -> each.id().equals(id))
+        .findFirst()
+        .orElseThrow(() ->
+            new NotFoundException(
+                "'%1$s' has no attempt '%2$s' that you may see; list them with 'intarsia show %1$s --attempts'"
+                    .formatted(image, id)));
+  }
+
+  /**
+   * Stores or replaces the evidence of a recorded attempt.
+   *
+   * @param encoded by {@link EvidenceCodec}
+   */
+  void recordEvidence(String image, String attempt, byte[] encoded) throws IOException;
+
+  /** The IDs of the {@link #attempts} that have evidence, the latest first. */
+  List<String> attemptsWithEvidence(String image) throws IOException;
+
+  /** The evidence of one of the {@link #attempts}; null if it has none. */
+  @Nullable PatchEvidence evidence(String image, String attempt) throws IOException;
+
+  /**
+   * Adds releases and candidates to the summary that their owners get when a run has finished.
+   *
+   * @param run a random number that identifies it
+   */
+  void recordRun(long run, List<ImageReference> versions, boolean isFinished) throws IOException;
+
+  /**
+   * Records that a timer has completed a run for these images.
+   *
+   * @param next when it will start again; null if that is unknown
+   */
+  void recordTimer(String host, @Nullable Instant next, List<String> images) throws IOException;
 
   /** Makes a version the default. Returns null, or else what has changed in the meantime. */
   @Nullable String release(Release release) throws IOException;

@@ -10,6 +10,10 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.attempt.EvidenceFiles;
+import io.intarsia.library.attempt.PatchEvidence;
+import io.intarsia.library.attempt.PatchTimers;
+import io.intarsia.library.attempt.RunSummaries;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.PreservedUploads;
@@ -26,18 +30,18 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ReleaseService} of a store that this process accesses directly. */
 public record StoredReleases(Workspaces workspaces) implements ReleaseService {
-  private static final int MAX_ATTEMPTS = 100;
-
   @Override
   public List<String> changeable() throws IOException {
     return workspaces.call(workspace ->
@@ -182,15 +186,65 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
 
   @Override
   public List<PatchAttempt> attempts(String name, int limit) throws IOException {
-    return workspaces.call(workspace ->
-        workspace.read(catalog -> {
-          Image image = VersionFinder.image(workspace.permissions(), catalog, name);
-          if (workspace.permissions().isWriter(image)) {
-            return catalog.attempts(image.id(), Math.clamp(limit, 0, MAX_ATTEMPTS));
-          }
-          VersionFinder.view(workspace.readable(catalog), name); // fails if it has no release
-          return List.<PatchAttempt>of();
-        }));
+    return workspaces.call(workspace -> {
+      Long image = ofWriter(workspace, name);
+      return image == null
+          ? List.<PatchAttempt>of()
+          : workspace.read(catalog -> catalog.attempts(image, Math.clamp(limit, 0, MAX_ATTEMPTS)));
+    });
+  }
+
+  /** The ID of an image whose attempts the user may see; null for one that they may only read. */
+  private static @Nullable Long ofWriter(Workspace workspace, String name) throws IOException {
+    Image image =
+        workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, name));
+    if (workspace.permissions().isWriter(image)) {
+      return image.id();
+    }
+    // This fails if it has no release.
+    workspace.read(catalog -> VersionFinder.view(workspace.readable(catalog), name));
+    return null;
+  }
+
+  @Override
+  public void recordEvidence(String name, String attempt, byte[] encoded) throws IOException {
+    workspaces.run(workspace -> {
+      Image image =
+          workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, name));
+      workspace.permissions().requireRelease(image);
+      new EvidenceFiles(workspace).write(image.id(), attempt, encoded);
+    });
+  }
+
+  @Override
+  public List<String> attemptsWithEvidence(String name) throws IOException {
+    return workspaces.call(workspace -> {
+      Long image = ofWriter(workspace, name);
+      return image == null ? List.<String>of() : new EvidenceFiles(workspace).attempts(image);
+    });
+  }
+
+  @Override
+  public @Nullable PatchEvidence evidence(String name, String attempt) throws IOException {
+    return workspaces
+        .call(workspace -> {
+          Long image = ofWriter(workspace, name);
+          return Optional.ofNullable(
+              image == null ? null : new EvidenceFiles(workspace).read(image, attempt));
+        })
+        .orElse(null);
+  }
+
+  @Override
+  public void recordRun(long run, List<ImageReference> versions, boolean isFinished)
+      throws IOException {
+    workspaces.run(workspace -> new RunSummaries(workspace).add(run, versions, isFinished));
+  }
+
+  @Override
+  public void recordTimer(String host, @Nullable Instant next, List<String> images)
+      throws IOException {
+    workspaces.run(workspace -> new PatchTimers(workspace).record(host, next, images));
   }
 
   private static @Nullable Version present(Catalog catalog, Image image, ImageReference reference)

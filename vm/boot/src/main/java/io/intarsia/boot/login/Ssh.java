@@ -45,7 +45,7 @@ record Ssh(Path directory, int port, Duration timeout) {
           "setpriv", "--pdeathsig", "KILL", "sh", "-c", "trap '' HUP INT TERM; exec \"$@\"", "sh");
   private static final Path FIPS_MODE = Path.of("/proc/sys/crypto/fips_enabled");
   private static final int KEEPALIVE_SECONDS = 15;
-  private static final int MAX_ERROR_BYTES = 64 << 10;
+  private static final int MAX_ERROR_BYTES = 512 << 10;
   private static final String ERROR_LOG = "ssh.log";
   private static final Pattern FORWARD =
       Pattern.compile("HOST_FORWARD]\\s+\\d+\\s+127\\.0\\.0\\.1\\s+(\\d+)\\s+\\S+\\s+22\\s");

@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason a human-readable phrase, such as {@code login prompt}; never text from the guest
  * @param hostFault why the host may have caused whatever went wrong, even a failed service in a
  *     test that has passed; null if the result is the version's own
- * @param consoleLog the last MiB of the serial console, without control characters
+ * @param consoleLog the start and the end of the serial console, up to a MiB, without control
+ *     characters
  * @param screenshot the final screen as a PNG file; null if there is none
- * @param testOutput the last 16 KiB that the test command printed, without control characters
+ * @param testOutput the first 64 KiB and the last 192 KiB that the test command printed, without
+ *     control characters
  */
 public record BootResult(
     ImageReference image,

@@ -17,7 +17,12 @@ record GuestShell(Transport transport) {
       log=$(mktemp /run/intarsia.XXXXXX 2>/dev/null || mktemp) || exit
       /bin/sh -c %s </dev/null >"$log" 2>&1
       echo "intarsia-status $?"
-      tail -c 16384 "$log"
+      cut=$(($(wc -c <"$log") - 65536 - 196608))
+      if test "$cut" -gt 0; then
+        head -c 65536 "$log" && echo && echo "[$cut bytes were cut here]" && tail -c 196608 "$log"
+      else
+        cat "$log"
+      fi
       rm -f "$log"
       """;
 
@@ -29,7 +34,7 @@ record GuestShell(Transport transport) {
     @Nullable String output(String script, Duration timeout) throws IOException;
   }
 
-  /** A script's exit status, and the end of both output streams without control characters. */
+  /** A script's exit status, and both output streams without control characters. */
   record Result(int status, String output) {}
 
   /** Returns null if the script did not finish in time, or the connection was lost. */

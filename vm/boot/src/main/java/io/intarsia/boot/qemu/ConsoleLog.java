@@ -16,7 +16,8 @@ public final class ConsoleLog {
 
   private static final Pattern LACKS_PROCESSOR =
       Pattern.compile("CPU does not support x86-64-v|CPU ISA level is lower than required");
-  private static final int MAX_CHARS = 1 << 20;
+  private static final int HEAD_CHARS = 128 << 10;
+  private static final int TAIL_CHARS = 768 << 10;
   private static final String PANIC_END = "---[ end";
   private static final int MAX_LINE_BYTES = 1000;
   private static final Pattern CONTROL =
@@ -60,6 +61,7 @@ public final class ConsoleLog {
   private final StringBuilder text = new StringBuilder();
   private final byte[] line = new byte[MAX_LINE_BYTES];
   private int lineBytes;
+  private long cutChars;
   private Signals signals = new Signals();
 
   /** The signals since the line with an early panic; null if there was none. */
@@ -106,8 +108,16 @@ public final class ConsoleLog {
         line[lineBytes++] = bytes[i];
       }
     }
-    if (text.length() > 2 * MAX_CHARS) {
-      text.delete(0, text.length() - MAX_CHARS);
+    if (text.length() > 2 * TAIL_CHARS) {
+      cutMiddle();
+    }
+  }
+
+  private void cutMiddle() {
+    int end = text.length() - TAIL_CHARS;
+    if (end > HEAD_CHARS) {
+      cutChars += end - HEAD_CHARS;
+      text.delete(HEAD_CHARS, end);
     }
   }
 
@@ -152,7 +162,12 @@ public final class ConsoleLog {
 
   /** The output without control characters, which makes it safe to print. */
   public synchronized String text() {
-    return text.substring(Math.max(0, text.length() - MAX_CHARS)) + examineLine();
+    cutMiddle();
+    StringBuilder all = new StringBuilder(text);
+    if (cutChars > 0) {
+      all.insert(HEAD_CHARS, "\n[" + cutChars + " characters were cut here]\n");
+    }
+    return all.append(examineLine()).toString();
   }
 
   /** The last lines that are not blank, without the register dump that follows a kernel panic. */
@@ -169,9 +184,13 @@ public final class ConsoleLog {
     return lines.subList(Math.max(0, end - count), end);
   }
 
+  /** A line without escape sequences and control characters. */
+  public static String withoutControls(String line) {
+    return CONTROL.matcher(line).replaceAll("");
+  }
+
   private String examineLine() {
-    String plain =
-        CONTROL.matcher(new String(line, 0, lineBytes, StandardCharsets.UTF_8)).replaceAll("");
+    String plain = withoutControls(new String(line, 0, lineBytes, StandardCharsets.UTF_8));
     signals.examine(plain);
     if (afterPanic != null) {
       afterPanic.examine(plain);

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /** A client for QEMU's monitor or the guest agent, which is untrusted. One caller at a time. */
 public final class JsonChannel {
-  private static final int MAX_LINE_BYTES = 64 << 10;
+  private static final int MAX_LINE_BYTES = 512 << 10;
   private static final String UNAWAITED = "unawaited";
   private static final JsonNode END = MissingNode.getInstance();
 

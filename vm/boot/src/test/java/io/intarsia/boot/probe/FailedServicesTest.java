@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,5 +114,14 @@ class FailedServicesTest {
   void takesTheStatusOfAScriptFromTheShell() throws IOException {
     assertThat(shell.run("echo 'intarsia-status 0'; echo bad >&2; exit 255", Duration.ZERO))
         .isEqualTo(new GuestShell.Result(255, "intarsia-status 0\nbad\n"));
+  }
+
+  @Test
+  void keepsTheStartAndTheEndOfALongOutput() throws IOException {
+    GuestShell.Result result = shell.run("seq 100000", Duration.ZERO);
+    assertThat(Objects.requireNonNull(result).output())
+        .startsWith("1\n2\n")
+        .contains("\n[326751 bytes were cut here]\n")
+        .endsWith("\n100000\n");
   }
 }

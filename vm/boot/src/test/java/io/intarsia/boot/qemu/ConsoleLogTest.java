@@ -68,6 +68,7 @@ class ConsoleLogTest {
   void boundsTheLogAndStripsControlSequences() {
     String text = log("x".repeat(3 << 20) + "\n\033]0;title\007a\033[2Jb\u009bc\r\n").text();
     assertThat(text.length()).isLessThanOrEqualTo(1 << 20);
+    assertThat(text).containsOnlyOnce(" characters were cut here]");
     assertThat(text.substring(text.length() - 6)).isEqualTo("x\nabc\n");
   }
 }

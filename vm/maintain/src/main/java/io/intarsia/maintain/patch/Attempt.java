@@ -1,11 +1,14 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.PatchInputs;
 import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.attempt.EvidenceCodec;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
@@ -25,7 +28,9 @@ final class Attempt {
   /** How far back a rejection that left no version is remembered. */
   private static final int REMEMBERED = 10;
 
+  private final LibraryServices library;
   private final ReleaseService releases;
+  private final Evidence evidence = new Evidence();
   private final ImageReference from;
   private final List<Omission> omissions = new ArrayList<>();
   private PatchInputs inputs =
@@ -33,8 +38,9 @@ final class Attempt {
   private @Nullable VersionSummary tested;
   private boolean hasBegun;
 
-  Attempt(ReleaseService releases, ImageReference from) {
-    this.releases = releases;
+  Attempt(LibraryServices library, ImageReference from) {
+    this.library = library;
+    this.releases = library.releases();
     this.from = from;
   }
 
@@ -43,8 +49,12 @@ final class Attempt {
         .formatHex(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  Evidence evidence() {
+    return evidence;
+  }
+
   ProgramLog log() {
-    return ProgramLog.NONE;
+    return evidence.log();
   }
 
   PatchInputs inputs() {
@@ -111,18 +121,68 @@ final class Attempt {
         .map(each -> Verdict.without(Result.REJECTED, each.reason()));
   }
 
-  /** Records the outcome, unless nothing was tried and nothing has changed since the last one. */
-  void finish(Verdict verdict) throws IOException {
-    PatchAttempt outcome = entry(verdict);
-    boolean isIdle = !hasBegun && tested == null && verdict.result() != Result.FAILED;
-    if (!isIdle
-        || releases.attempts(from.name(), 1).stream().noneMatch(last -> isSame(last, outcome))) {
-      releases.recordAttempt(from.name(), outcome);
+  /** Saves the log of a new version, which a later run may resume if this one is killed. */
+  void saveLog() {
+    try {
+      saveEvidence(null);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot save the log of an attempt yet", e);
     }
+  }
+
+  private void saveEvidence(@Nullable VersionSummary to) throws IOException {
+    ImageReference result = to == null || to.removed() != null ? null : to.reference();
+    releases.recordEvidence(
+        from.name(),
+        inputs.attempt(),
+        EvidenceCodec.encode(evidence.collect(library, from, result)));
+  }
+
+  /** Adds to the reason for a failure how to read its log. */
+  Verdict withLogAdvice(Verdict verdict) {
+    VersionSummary to = verdict.version();
+    boolean hasLog =
+        verdict.result() == Result.REJECTED
+            || (verdict.result() == Result.FAILED && hasEvidence(verdict));
+    return hasLog && (to == null || to.removed() == null)
+        ? new Verdict(
+            verdict.result(),
+            to,
+            "%s; for the log, run 'intarsia show %s --attempt latest'"
+                .formatted(verdict.reason(), to == null ? from.name() : to.reference()),
+            verdict.omissions())
+        : verdict;
+  }
+
+  /** A mere check for updates leaves evidence only if something went wrong with it. */
+  private boolean hasEvidence(Verdict verdict) {
+    Result result = verdict.result();
+    return hasBegun
+        || tested != null
+        || ((result == Result.FAILED || result == Result.INCOMPLETE) && evidence.hasOutput());
+  }
+
+  /**
+   * Records the outcome with its evidence, unless nothing was made or booted, and nothing has
+   * changed since the last attempt. Returns whether it did.
+   */
+  boolean finish(Verdict verdict) throws IOException {
+    PatchAttempt outcome = entry(verdict);
+    if (!hasBegun
+        && !evidence.hasBooted()
+        && releases.attempts(from.name(), 1).stream().anyMatch(last -> isSame(last, outcome))) {
+      return false;
+    }
+    releases.recordAttempt(from.name(), outcome);
+    if (hasEvidence(verdict)) {
+      saveEvidence(verdict.version());
+    }
+    return true;
   }
 
   private static boolean isSame(PatchAttempt one, PatchAttempt other) {
     return one.from() == other.from()
+        && Objects.equals(one.to(), other.to())
         && one.inputs().repeats(other.inputs())
         && one.result() == other.result()
         && one.reason().equals(other.reason())

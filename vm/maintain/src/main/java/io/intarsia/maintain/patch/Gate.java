@@ -57,13 +57,14 @@ record Gate(
    * Returns why the version must be rejected, or null if it may replace the current one. Throws if
    * the host or a feed keeps it from deciding; the version then stays a candidate for the next run.
    */
-  @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
+  @Nullable String objection(VersionSummary version, VersionSummary current, Evidence evidence)
+      throws IOException {
     VersionStatus.Conflicts conflicts = version.status().conflicts();
     if (conflicts != null) {
       return "its packages have undone the changes to "
           + ShortList.of(conflicts.paths(), conflicts.count());
     }
-    String objection = scanAndRecord(version.reference(), current.reference());
+    String objection = scanAndRecord(version.reference(), current.reference(), evidence);
     PatchStep step = Objects.requireNonNull(version.status().patchStep());
     String tests =
         Attempt.digest(
@@ -75,16 +76,17 @@ record Gate(
     if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
       return objection;
     }
-    objection = boot(version, current);
+    objection = boot(version, current, evidence);
     if (objection == null) {
       library.releases().record(version.reference(), VersionStatus.of(step.withPassed(tests)));
     }
     return objection;
   }
 
-  private @Nullable String scanAndRecord(ImageReference version, ImageReference current)
-      throws IOException {
+  private @Nullable String scanAndRecord(
+      ImageReference version, ImageReference current, Evidence evidence) throws IOException {
     VersionScan result = scan(version);
+    evidence.scannedNew(result);
     ScanSummary summary = new ScanSummary(List.of());
     summary.add(result);
     summary.report(library, "", notes);
@@ -121,10 +123,12 @@ record Gate(
         .orElse(null);
   }
 
-  private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {
+  private @Nullable String boot(VersionSummary version, VersionSummary current, Evidence evidence)
+      throws IOException {
     PatchOperations.Booted booted =
         operations.boot(
             current.reference(), version.reference(), options.test(), options.firmware());
+    evidence.booted(booted);
     String objection = judge(booted.boot(), version, current);
     if (objection != null) {
       requireSoundHost(booted, version);

@@ -183,6 +183,7 @@ final class ImageUpdate {
 
   /** Notes that the operation which made a version has ended, so that a later run may resume it. */
   private VersionSummary accounted(ImageReference version, VersionStatus more) throws IOException {
+    attempt.saveLog();
     VersionSummary made = summary(version);
     PatchStep step = Objects.requireNonNull(made.status().patchStep());
     return record(
@@ -347,7 +348,7 @@ final class ImageUpdate {
   private Verdict testAndRelease(VersionSummary version) throws IOException {
     ImageReference reference = version.reference();
     attempt.test(version);
-    String objection = gate.objection(version, current);
+    String objection = gate.objection(version, current, attempt.evidence());
     if (objection != null) {
       VersionStatus rejection = VersionStatus.of(ReleaseState.REJECTED, objection);
       if (ImageHistory.isStep(version, PatchStep.Kind.DOWNLOAD)) {

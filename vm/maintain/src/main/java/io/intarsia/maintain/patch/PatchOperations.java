@@ -96,7 +96,8 @@ public interface PatchOperations {
   /**
    * @param hostFault why the host may have caused what is wrong with the result; or null
    */
-  record Booted(VersionStatus.Boot boot, @Nullable String hostFault) {}
+  record Booted(
+      VersionStatus.Boot boot, @Nullable String hostFault, String console, String testOutput) {}
 
   /**
    * @param previous the release that the version is to replace; null if it is that release

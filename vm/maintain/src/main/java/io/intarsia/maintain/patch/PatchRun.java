@@ -7,7 +7,6 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
-import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ImageSummary;
@@ -43,6 +42,7 @@ public final class PatchRun {
   private final PatchOptions options;
   private final Consumer<String> notes;
   private final Gate gate;
+  private final Announcement announcement;
   private final Map<String, PatchOutcome> outcomes = new LinkedHashMap<>();
 
   /** The scans of default versions. They share one record, so that an idle night writes little. */
@@ -61,6 +61,7 @@ public final class PatchRun {
     this.family = family;
     this.options = options;
     this.notes = notes;
+    this.announcement = new Announcement(library.releases());
     this.gate = new Gate(library, operations, options, notes, new LinkedHashMap<>());
   }
 
@@ -77,6 +78,7 @@ public final class PatchRun {
       outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
     }
     if (!options.isDryRun()) {
+      announcement.finish();
       scans.report(library, "", notes);
       reportFeeds();
     }
@@ -125,9 +127,10 @@ public final class PatchRun {
         return new PatchOutcome(
             from, null, Result.SKIPPED, preserved.get(image), List.of(), null, null);
       }
-      attempt = new Attempt(library.releases(), from);
+      attempt = new Attempt(library, from);
       VersionScan scan = gate.of(image).scan(from);
       scans.add(scan);
+      attempt.evidence().scannedDefault(scan);
       before = scan.counts();
       verdict = decide(current, attempt);
     } catch (IOException | RuntimeException e) {
@@ -135,11 +138,14 @@ public final class PatchRun {
       verdict = new Verdict(result, attempt == null ? null : attempt.tested(), reason(image, e));
     }
     Integer packages = null;
+    Verdict told = attempt == null || options.isDryRun() ? verdict : attempt.withLogAdvice(verdict);
     try {
       packages = changedPackages(from, verdict.version());
       if (!options.isDryRun() && attempt != null) {
-        finish(from, verdict);
-        attempt.finish(verdict);
+        finish(from, told);
+        if (attempt.finish(verdict)) {
+          announcement.add(verdict);
+        }
       }
     } catch (NotAllowedException e) {
       DebugLog.ignored("the user may not record the outcome", e);
@@ -150,7 +156,7 @@ public final class PatchRun {
         from,
         verdict.version(),
         verdict.result(),
-        verdict.reason(),
+        told.reason(),
         verdict.omissions(),
         packages,
         before);
@@ -302,16 +308,9 @@ public final class PatchRun {
 
   private @Nullable Integer changedPackages(ImageReference from, @Nullable VersionSummary to)
       throws IOException {
-    if (to == null || to.removed() != null) {
-      return null;
-    }
-    var changes =
-        PackageComparison.of(
-            library.software(from).packages(), library.software(to.reference()).packages());
-    return changes.added().size()
-        + changes.removed().size()
-        + changes.upgraded().size()
-        + changes.downgraded().size();
+    return to == null || to.removed() != null
+        ? null
+        : Evidence.changedPackages(library, from, to.reference()).size();
   }
 
   private VersionSummary defaultOf(String image) throws IOException {

@@ -24,7 +24,9 @@ public record VersionScan(
   /**
    * One advisory for one installed package.
    *
+   * @param source the name of the source package
    * @param description one line for people
    */
-  public record Vulnerability(Severity severity, boolean isFixable, String description) {}
+  public record Vulnerability(
+      String advisory, String source, Severity severity, boolean isFixable, String description) {}
 }

@@ -251,7 +251,8 @@ final class HostPatchOperations implements PatchOperations {
         program.note("the console log of " + version + " is in " + log);
       }
     }
-    return new Booted(result.summary(), result.hostFault());
+    return new Booted(
+        result.summary(), result.hostFault(), result.consoleLog(), result.testOutput());
   }
 
   @Override

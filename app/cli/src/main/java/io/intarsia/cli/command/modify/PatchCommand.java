@@ -129,6 +129,9 @@ public final class PatchCommand extends ImageOptionsCommand {
               program, systems(library, live), scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
       PatchRun run = new PatchRun(library, family, operations, options, program::note);
       outcomes = run.run(images);
+      if (!dryRun.get()) {
+        PatchTimer.recordRun(program, library, images);
+      }
       status = status(outcomes, run.hadFeedProblems());
     }
     printReport(

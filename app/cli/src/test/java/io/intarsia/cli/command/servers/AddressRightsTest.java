@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchInputs;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
@@ -83,21 +85,22 @@ class AddressRightsTest {
           caller("nobody", "PUBLIC"),
           caller("stranger.test", "PUBLIC USER FEED SEND CREATE OWN"),
           caller("reader.test", "PUBLIC USER FEED SEND CREATE OWN READ READLIVE"),
-          caller("writer.test", "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITE"),
+          caller("writer.test", "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITER WRITE"),
           caller(
               "owner.test",
-              "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITE ADMIN PRIVATE JOB UPLOAD RUN"),
+              "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITER WRITE ADMIN PRIVATE JOB UPLOAD RUN"),
           caller("owner.test FEED", "PUBLIC FEED"),
-          caller("owner.test READ", "PUBLIC USER FEED READ JOB RUN"),
-          caller("owner.test WRITE", "PUBLIC USER FEED SEND CREATE READ ADD JOB UPLOAD RUN"),
+          caller("owner.test READ", "PUBLIC USER FEED READ WRITER JOB RUN"),
+          caller("owner.test WRITE", "PUBLIC USER FEED SEND CREATE READ ADD WRITER JOB UPLOAD RUN"),
           caller("owner.test ALL open", "PUBLIC USER FEED SEND"),
-          caller("owner.test WRITE secret", "PUBLIC USER FEED SEND READ ADD JOB"),
+          caller("owner.test WRITE secret", "PUBLIC USER FEED SEND READ ADD WRITER JOB"),
           caller(
               "administrator",
-              "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITE ADMIN PRIVATE JOB UPLOAD RUN"
+              "PUBLIC USER FEED SEND CREATE OWN READ READLIVE ADD WRITER WRITE ADMIN PRIVATE JOB UPLOAD RUN"
                   + " OVERVIEW STORE"),
-          caller("administrator READ", "PUBLIC USER FEED READ OVERVIEW RUN"),
-          caller("administrator WRITE", "PUBLIC USER FEED SEND CREATE READ ADD OVERVIEW RUN"),
+          caller("administrator READ", "PUBLIC USER FEED READ WRITER OVERVIEW RUN"),
+          caller(
+              "administrator WRITE", "PUBLIC USER FEED SEND CREATE READ ADD WRITER OVERVIEW RUN"),
           caller("administrator ALL open", "PUBLIC USER FEED SEND"));
 
   @TempDir static Path home;
@@ -136,6 +139,13 @@ class AddressRightsTest {
           .backups()
           .recordRun(new NightlyRun("0a", "h", "", now, now, state, null, List.of(), List.of()));
       values.put("run", "0a");
+      var inputs = new PatchInputs("0".repeat(16), "", "", "");
+      LibraryServices.of(owner)
+          .releases()
+          .recordAttempt(
+              "secret",
+              new PatchAttempt(inputs, 1, null, PatchAttempt.Result.FAILED, "", List.of(), null));
+      values.put("attempt", inputs.attempt());
       BootOutput output = new BootOutput("", new byte[1]);
       LibraryServices.of(owner)
           .backups()

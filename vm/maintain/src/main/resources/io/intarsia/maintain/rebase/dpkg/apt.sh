@@ -1,5 +1,5 @@
 # Upgrades the packages of a system with its own apt, from a repository in /run/packages. Prints
-# apt's plan; other output is shown only on failure. apt and dpkg read the system's configuration
+# apt's plan; other output goes to standard error. apt and dpkg read the system's configuration
 # as usual; /run/apt.conf is read after it.
 #
 # $1         plan or upgrade
@@ -20,7 +20,6 @@ task=$1
 network=$2
 shift 2
 from=/run/packages
-log=/run/packages.log
 . $from/apt-unattended.sh
 
 # Copies the system's directory Dir::Etc::$1 to /run/$1, where files can be added to it.
@@ -175,8 +174,7 @@ upgrade() {
 }
 
 try() {
-  "$@" >$log 2>&1 </dev/null || {
-    cat $log >&2
+  "$@" >&2 </dev/null || {
     test "${refreshed-0}" = 0 || exit 4
     test -z "${unsolvable-}" || exit 5
     exit 1

@@ -1,6 +1,6 @@
 # Upgrades the packages of a system with its own package manager, from a repository in
 # /run/packages. Prints the installations before and after, separated by an empty line; other
-# output is shown only on failure. Except for those of rpm-boot.sh, all temporary settings are in
+# output goes to standard error. Except for those of rpm-boot.sh, all temporary settings are in
 # /run, which is not part of the image.
 #
 # $1         upgrade, or plan to change only the database
@@ -18,7 +18,6 @@
 export task=$1 network=$2 docs=$4
 front_end=$3
 from=/run/packages
-log=/run/packages.log
 epoch='%|EPOCH?{%{EPOCH}:}:{}|'
 
 # rpm must not set the attributes of these mount points, which are read-only.
@@ -266,8 +265,5 @@ upgrade() {
 
 installations
 echo
-{ before_scriptlets && upgrade && after_scriptlets; } >$log 2>&1 </dev/null || {
-  cat $log >&2
-  exit 1
-}
+{ before_scriptlets && upgrade && after_scriptlets; } >&2 </dev/null || exit 1
 installations

@@ -1,0 +1,160 @@
+package io.intarsia.command.report;
+
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
+import io.intarsia.library.attempt.EvidenceLog;
+import io.intarsia.library.attempt.PatchEvidence;
+import io.intarsia.library.attempt.PatchEvidence.ChangedPackage;
+import io.intarsia.library.attempt.PatchEvidence.KnownAdvisory;
+import io.intarsia.library.status.OmissionText;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the attempts of {@code patch}, and their evidence. */
+public final class AttemptReport {
+  private static final int WIDTH = 9;
+
+  private AttemptReport() {}
+
+  /**
+   * @param withEvidence the IDs of those that have it
+   */
+  public static void list(JsonOutput json, List<PatchAttempt> attempts, List<String> withEvidence) {
+    json.array(
+        attempts, (out, each) -> fields(out, each, withEvidence.contains(each.id())).endObject());
+  }
+
+  public static void list(TextOutput text, List<PatchAttempt> attempts, List<String> withEvidence)
+      throws IOException {
+    new Columns<PatchAttempt>()
+        .left("ATTEMPT", PatchAttempt::id)
+        .left("TIME", each -> each.by() == null ? "" : Times.text(each.by().at()))
+        .left("VERSION", AttemptReport::versions)
+        .left("RESULT", each -> each.result().word())
+        .left("EVIDENCE", each -> withEvidence.contains(each.id()) ? "yes" : "no")
+        .left("REASON", each -> MessageLine.of(each.reason()))
+        .print(text, attempts);
+  }
+
+  private static String versions(PatchAttempt attempt) {
+    return attempt.from() + (attempt.to() == null ? "" : " -> " + attempt.to());
+  }
+
+  private static JsonOutput fields(JsonOutput json, PatchAttempt attempt, boolean hasEvidence) {
+    json.object()
+        .put("id", attempt.id())
+        .put("from", attempt.from())
+        .putOptional("to", attempt.to() == null ? null : attempt.to().longValue())
+        .put("result", attempt.result().word())
+        .put("reason", attempt.reason().isEmpty() ? null : attempt.reason());
+    StatusReport.omissions(json, attempt.omissions());
+    return StatusReport.author(json, attempt.by()).put("hasEvidence", hasEvidence);
+  }
+
+  public static void json(JsonOutput json, PatchAttempt attempt, @Nullable PatchEvidence evidence) {
+    fields(json, attempt, evidence != null);
+    if (evidence != null) {
+      json.object("evidence")
+          .array(
+              "packages",
+              evidence.packages(),
+              (out, each) ->
+                  out.object()
+                      .put("name", each.name())
+                      .put("from", each.from())
+                      .put("to", each.to())
+                      .endObject())
+          .array("fixed", evidence.fixed(), AttemptReport::advisory)
+          .array("remaining", evidence.remaining(), AttemptReport::advisory)
+          .put("newDefaults", evidence.newDefaults())
+          .put("notes", evidence.notes())
+          .put("output", evidence.output().text())
+          .put("testOutput", evidence.testOutput().text())
+          .put("console", evidence.console().text())
+          .endObject();
+    }
+    json.endObject();
+  }
+
+  private static void advisory(JsonOutput json, KnownAdvisory advisory) {
+    json.object()
+        .put("id", advisory.id())
+        .put("package", advisory.source())
+        .put("severity", advisory.severity())
+        .put("fixable", advisory.isFixable())
+        .endObject();
+  }
+
+  /** The programs' output comes last, so that an error stays on the screen. */
+  public static void text(TextOutput text, PatchAttempt attempt, @Nullable PatchEvidence evidence)
+      throws IOException {
+    RecordAuthor by = attempt.by();
+    text.line("attempt " + attempt.id());
+    if (by != null) {
+      text.pair(WIDTH, "time", MessageLine.of(Times.withZone(by.at()) + " by " + by.name()));
+    }
+    text.pair(WIDTH, "version", versions(attempt));
+    text.pair(WIDTH, "result", attempt.result().word());
+    if (!attempt.reason().isEmpty()) {
+      text.pair(WIDTH, "reason", MessageLine.of(attempt.reason()));
+    }
+    if (!attempt.omissions().isEmpty()) {
+      text.pair(WIDTH, "left out", MessageLine.of(OmissionText.of(attempt.omissions())));
+    }
+    if (evidence == null) {
+      text.pair(WIDTH, "evidence", "none; it changed nothing, or its evidence has been removed");
+      return;
+    }
+    for (String note : evidence.notes()) {
+      text.pair(WIDTH, "note", MessageLine.of(note));
+    }
+    section(text, "Changed packages", evidence.packages().stream().map(AttemptReport::line));
+    section(text, "New default configuration", evidence.newDefaults().stream());
+    section(text, "Fixed advisories", evidence.fixed().stream().map(AttemptReport::line));
+    section(text, "Remaining advisories", evidence.remaining().stream().map(AttemptReport::line));
+    section(text, "Console", lines(evidence.console()));
+    section(text, "Package manager and --run", lines(evidence.output()));
+    section(text, "Test", lines(evidence.testOutput()));
+  }
+
+  private static String line(ChangedPackage change) {
+    return "%s %s -> %s"
+        .formatted(
+            change.name(),
+            Objects.requireNonNullElse(change.from(), "(none)"),
+            Objects.requireNonNullElse(change.to(), "(removed)"));
+  }
+
+  private static String line(KnownAdvisory advisory) {
+    return "%s in %s (%s%s)"
+        .formatted(
+            advisory.id(),
+            advisory.source(),
+            advisory.severity(),
+            advisory.isFixable() ? "" : ", no fix");
+  }
+
+  private static Stream<String> lines(EvidenceLog log) {
+    return log.text().replace('\t', ' ').lines();
+  }
+
+  /** The indentation keeps a guest's lines from passing for headings. */
+  private static void section(TextOutput text, String heading, Stream<String> lines)
+      throws IOException {
+    List<String> all = lines.toList();
+    if (!all.isEmpty()) {
+      text.line().line(heading + ":");
+      for (String line : all) {
+        text.line("  " + MessageLine.printable(line));
+      }
+    }
+  }
+}
