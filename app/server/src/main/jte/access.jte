@@ -2,6 +2,8 @@
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
 @import java.util.Locale
+@import java.util.List
+@import java.util.Map
 @param Frame frame
 @param ImageHeader head
 !{String name = head.image().name();}
@@ -23,17 +25,13 @@
 @if(head.mayAdminister())
 <h2>Grant a permission</h2>
 <form class="fields" method="post" action="${PageUrl.of("images", name, "access").toString()}">
-<label>User, @group or @everybody <input name="who" required maxlength="200" autocapitalize="off" spellcheck="false"></label>
-<label>Permission <select name="right">
-<option value="read">read: check out, browse, clone</option>
-<option value="write">write: also add versions, describe, lock</option>
-<option value="admin">admin: also remove, rename, manage permissions</option>
-</select></label>
+@template.form.input(form = frame.form(), name = "who", label = "User, @group or @everybody", required = true, maxlength = 200)
+@template.form.select(form = frame.form(), name = "right", label = "Permission", value = "read", options = List.of(Map.entry("read", "read: check out, browse, clone"), Map.entry("write", "write: also add versions, describe, lock"), Map.entry("admin", "admin: also remove, rename, manage permissions")))
 <button>Grant</button>
 </form>
 <h2>Owner</h2>
 <form class="fields" method="post" action="${PageUrl.of("images", name, "owner").toString()}">
-<label>New owner <input name="owner" required maxlength="200" autocapitalize="off" spellcheck="false"></label>
+@template.form.input(form = frame.form(), name = "owner", label = "New owner", required = true, maxlength = 200)
 <button class="danger">Transfer ownership</button>
 </form>
 @endif

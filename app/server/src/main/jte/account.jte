@@ -6,6 +6,8 @@
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.TokenText
 @import java.util.List
+@import java.util.Map
+@import java.util.stream.Stream
 @param Frame frame
 @param Account account
 @param List<AccessToken> tokens
@@ -30,28 +32,18 @@
 @template.tokens(tokens = tokens)
 <h3>Create a token</h3>
 <form class="fields" method="post" action="${PageUrl.of("account", "tokens").toString()}">
-<label>Purpose
-<input name="purpose" maxlength="200" required autocomplete="off" placeholder="build server"></label>
-<label>Permissions
-<select name="rights">
-@for(TokenRights rights : TokenRights.values())
-<option value="${rights.name()}" selected="${rights == TokenRights.READ}">${TokenText.allows(rights)}</option>
-@endfor
-</select></label>
-<label>Limit to these images
-<input name="images" maxlength="2000" autocomplete="off" placeholder="all images you can access"></label>
-<label>Expires after
-<select name="days"><option value="7">7 days</option><option value="30" selected>30 days</option><option value="365">1 year</option><option value="">never</option></select></label>
+@template.form.input(form = frame.form(), name = "purpose", label = "Purpose", required = true, maxlength = 200, placeholder = "build server", prose = true)
+@template.form.select(form = frame.form(), name = "rights", label = "Permissions", value = TokenRights.READ.name(), options = Stream.of(TokenRights.values()).map(rights -> Map.entry(rights.name(), TokenText.allows(rights))).toList())
+@template.form.input(form = frame.form(), name = "images", label = "Limit to these images", maxlength = 2000, placeholder = "all images you can access")
+@template.form.select(form = frame.form(), name = "days", label = "Expires after", value = "30", options = List.of(Map.entry("7", "7 days"), Map.entry("30", "30 days"), Map.entry("365", "1 year"), Map.entry("never", "never")))
 <button>Create token</button>
 </form>
 @if(account.subject() == null)
 <h2>Password</h2>
 <form class="fields" method="post" action="${PageUrl.of("account", "password").toString()}">
 @template.username(name = account.name())
-<label>Current password
-<input type="password" name="current" required maxlength="1000" autocomplete="current-password"></label>
-<label>New password
-<input type="password" name="password" required minlength="8" maxlength="1000" autocomplete="new-password"></label>
+@template.form.password(form = frame.form(), name = "current", label = "Current password", autocomplete = "current-password")
+@template.form.password(form = frame.form(), name = "password", label = "New password (at least 8 characters)")
 <button>Change password</button>
 </form>
 @endif

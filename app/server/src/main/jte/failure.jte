@@ -1,7 +1,9 @@
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.remote.protocol.Failure
+@import io.intarsia.server.page.Form
 @param Failure failure
 @param String version = ""
+@param Form form = new Form()
 <!doctype html>
 <html lang="en">
 <head>
@@ -24,6 +26,8 @@
 <h1>Request failed</h1>
 <p class="problem">${failure.message()}</p>
 @endif
+@template.form.left-over(form = form)
+@if(failure.kind() == Failure.Kind.UNKNOWN_USER)<p><a href="${PageUrl.of("login").toString()}">Log in</a></p>@endif
 <p><a href="${PageUrl.of("images").toString()}">All images</a></p>
 </main>
 </body>

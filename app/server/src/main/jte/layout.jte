@@ -36,7 +36,9 @@ ${heading}
 @else
 <h1>${frame.title()}</h1>
 @endif
+@template.form.error(form = frame.form())
 ${content}
+@template.form.left-over(form = frame.form())
 </main>
 <footer>Intarsia ${frame.version()} · <a href="${PageUrl.of("manual", "docs", "README.md").toString()}">Manual</a></footer>
 </body>

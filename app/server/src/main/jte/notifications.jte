@@ -5,15 +5,12 @@
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Shown
 @import java.util.List
-@import java.util.Map
 @param Frame frame
 @param List<Notifications.State> channels
 @param NotifySettings settings
-@param String error
-@param Map<String, String> sent
+@param String link
 !{var mail = settings.mail(); var relay = mail == null ? MailServer.NONE : MailServer.of(mail);}
 @template.layout(frame = frame, content = @`
-@if(!error.isEmpty())<p class="problem" role="alert">Nothing was saved: ${error}. If you entered a password, enter it again.</p>@endif
 <p>The server can send the alerts on the <a href="${PageUrl.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) No recipient is configured for them yet.@endif</p>
 <p class="muted">The nightly job sends its own result to the recipients in its host's <code>nightly.toml</code>. Test those there with <code>intarsia nightly --test</code>.</p>
 @if(!channels.isEmpty())
@@ -33,18 +30,18 @@
 @endif
 <form class="fields" method="post" action="${PageUrl.of("notifications").toString()}" autocomplete="off">
 <h2>Webhook</h2>
-<label>URL <input type="url" name="webhook" value="${sent.get("webhook")}" placeholder="${settings.webhook() == null ? "https://chat.example.org/hooks/abc" : "unchanged"}"></label>
-@if(settings.webhook() != null)<label class="check"><input type="checkbox" name="remove-webhook" value="yes"> Remove the saved webhook</label>@endif
+@template.form.input(form = frame.form(), name = "webhook", label = "URL", type = "url", placeholder = settings.webhook() == null ? "https://chat.example.org/hooks/abc" : "unchanged")
+@if(settings.webhook() != null)@template.form.checkbox(form = frame.form(), name = "remove-webhook", label = "Remove the saved webhook")@endif
 <h2>E-mail</h2>
-<label>Recipients (one per line; none turns e-mail off) <textarea name="to" placeholder="ops@example.org">${sent.getOrDefault("to", mail == null ? "" : String.join("\n", mail.to()))}</textarea></label>
-<label>Mail server <input name="smtp" autocomplete="off" value="${sent.getOrDefault("smtp", relay.host())}" placeholder="mail.example.org"></label>
-<label>Port <input name="port" inputmode="numeric" value="${sent.getOrDefault("port", relay.port())}" placeholder="25; 587 with a user; 465 with implicit TLS"></label>
-<label class="check"><input type="checkbox" name="tls" value="yes" checked="${sent.isEmpty() ? relay.isTls() : !sent.get("tls").isEmpty()}"> Use implicit TLS instead of STARTTLS</label>
-<label>User <input name="user" autocomplete="off" value="${sent.getOrDefault("user", relay.user())}" placeholder="none"></label>
-<label>Password (enter it again if you change the server or the user) <input type="password" name="password" autocomplete="new-password" placeholder="${mail == null || mail.password() == null ? "only with a user" : "unchanged"}"></label>
-<label>Sender <input name="from" value="${sent.getOrDefault("from", mail == null || mail.hasDefaultSender() ? "" : mail.from())}" placeholder="the first recipient"></label>
+@template.form.textarea(form = frame.form(), name = "to", label = "Recipients (one per line; none turns e-mail off)", value = mail == null ? "" : String.join("\n", mail.to()), placeholder = "ops@example.org")
+@template.form.input(form = frame.form(), name = "smtp", label = "Mail server", value = relay.host(), placeholder = "mail.example.org")
+@template.form.input(form = frame.form(), name = "port", label = "Port", value = relay.port(), placeholder = "25; 587 with a user; 465 with implicit TLS")
+@template.form.checkbox(form = frame.form(), name = "tls", label = "Use implicit TLS instead of STARTTLS", checked = relay.isTls())
+@template.form.input(form = frame.form(), name = "user", label = "User", value = relay.user(), placeholder = "none")
+@template.form.password(form = frame.form(), name = "password", label = "Password (enter it again if you change the server or the user)", required = false, placeholder = mail == null || mail.password() == null ? "only with a user" : "unchanged")
+@template.form.input(form = frame.form(), name = "from", label = "Sender", value = mail == null || mail.hasDefaultSender() ? "" : mail.from(), placeholder = "the first recipient")
 <h2>Links in messages</h2>
-<label>URL of this web UI <input type="url" name="link" value="${sent.getOrDefault("link", settings.link() == null && channels.isEmpty() ? frame.server() : settings.link())}" placeholder="none: messages have no links"></label>
+@template.form.input(form = frame.form(), name = "link", label = "URL of this web UI", type = "url", value = link, placeholder = "none: messages have no links")
 <button>Save</button>
 </form>
 `)

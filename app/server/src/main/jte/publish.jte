@@ -7,6 +7,7 @@
 @import io.intarsia.server.page.Shown
 @import io.intarsia.server.page.JobView
 @import java.util.List
+@import java.util.Map
 @param Frame frame
 @param ImageHeader head
 @param VersionDetails details
@@ -50,9 +51,9 @@
 <h2>Publish version ${head.version()}</h2>
 <form class="fields" method="post" action="${head.of("publish").toString()}">
 <p>A published disk reveals all its files, including keys.@if(details.file() != null) Unless it contains deleted data, the original file is published too, and may hold more than the disk.@endif</p>
-<label>Who can download <select name="days"><option value="public">Anyone</option><option value="1">Secret link for 1 day</option><option value="7" selected>Secret link for 7 days</option><option value="30">Secret link for 30 days</option><option value="0">Secret link that never expires</option></select></label>
-@if(details.summary().isDefault())<label class="check"><input type="checkbox" name="follow" value="1"> Include all later default versions</label>@endif
-@if(details.disks().getFirst().target() != null)<label class="check"><input type="checkbox" name="backups" value="1" required> This is a VM backup. I understand that it may hold passwords, keys and personal data.</label>@endif
+@template.form.select(form = frame.form(), name = "days", label = "Who can download", value = "7", options = List.of(Map.entry("public", "Anyone"), Map.entry("1", "Secret link for 1 day"), Map.entry("7", "Secret link for 7 days"), Map.entry("30", "Secret link for 30 days"), Map.entry("0", "Secret link that never expires")))
+@if(details.summary().isDefault())@template.form.checkbox(form = frame.form(), name = "follow", label = "Include all later default versions")@endif
+@if(details.disks().getFirst().target() != null)@template.form.checkbox(form = frame.form(), name = "backups", label = "This is a VM backup. I understand that it may hold passwords, keys and personal data.", required = true)@endif
 <input type="hidden" name="key" value="${key}"><button>Publish</button>
 </form>
 @endif

@@ -11,20 +11,18 @@
 @else
 <form class="fields upload" method="post" action="${PageUrl.of("upload").toString()}" enctype="multipart/form-data">
 <input type="hidden" name="key" value="${key}">
-<label>Image
-<input name="image" value="${image}" list="images" required maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*" title="letters, digits, '.', '_' and '-'" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
+@template.form.input(form = frame.form(), name = "image", label = "Image", value = image, list = "images", required = true, maxlength = 200)
 <datalist id="images">
 @for(String name : names)
 <option value="${name}"></option>
 @endfor
 </datalist>
 <span class="muted">Enter an existing name to add a version, or a new name to create an image.</span>
-<label>Message
-<input name="message" maxlength="1000" autocomplete="off"></label>
-<label>Derived from (optional)
-<input name="derived-from" maxlength="220" list="images" placeholder="debian@2" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
-<label>Disk image
-<input type="file" name="file" required></label>
+@template.form.input(form = frame.form(), name = "message", label = "Message", maxlength = 1000, prose = true)
+@template.form.input(form = frame.form(), name = "derived-from", label = "Derived from (optional)", list = "images", maxlength = 220, placeholder = "debian@2")
+@template.form.field(form = frame.form(), name = "file", initial = null, control = @`
+<label>Disk image <input type="file" name="file" required aria-describedby="file-error"></label>
+`)
 <span class="muted">raw, qcow2, VMDK, VDI, VHD, VHDX or OVA, optionally compressed</span>
 <button>Upload</button>
 <progress max="100" value="0" aria-label="Upload" hidden></progress>

@@ -1,5 +1,6 @@
+@import io.intarsia.server.page.Form
+@param Form form
 @param String groups
 @param boolean administrator
-<label>Groups (comma-separated)
-<input name="groups" value="${groups}" maxlength="2000" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
-<label class="check"><input type="checkbox" name="administrator" value="yes" checked="${administrator}"> Administrator: full access to all images</label>
+@template.form.input(form = form, name = "groups", label = "Groups (comma-separated)", value = groups, maxlength = 2000)
+@template.form.checkbox(form = form, name = "administrator", label = "Administrator: full access to all images", checked = administrator)

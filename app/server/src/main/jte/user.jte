@@ -9,16 +9,15 @@
 !{String address = PageUrl.of("users", account.name()).toString();}
 @template.layout(frame = frame, content = @`
 <form class="fields" method="post" action="${address}">
-@template.user-rights(groups = String.join(", ", account.groups().stream().sorted().toList()), administrator = account.administrator())
-<label class="check"><input type="checkbox" name="disabled" value="yes" checked="${account.disabled()}"> Disabled: cannot log in or use tokens</label>
+@template.user-rights(form = frame.form(), groups = String.join(", ", account.groups().stream().sorted().toList()), administrator = account.administrator())
+@template.form.checkbox(form = frame.form(), name = "disabled", label = "Disabled: cannot log in or use tokens", checked = account.disabled())
 <button>Save</button>
 </form>
 @if(account.subject() == null)
 <h2>Password</h2>
 <form class="fields" method="post" action="${address + "/password"}">
 @template.username(name = account.name())
-<label>New password
-<input type="password" name="password" required minlength="8" maxlength="1000" autocomplete="new-password"></label>
+@template.form.password(form = frame.form(), name = "password", label = "New password (at least 8 characters)")
 <button class="quiet">Set password</button>
 </form>
 @endif

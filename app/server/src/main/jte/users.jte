@@ -35,12 +35,10 @@
 @if(frame.user().administrator())
 <h2>Add a user</h2>
 <form class="fields" method="post" action="${PageUrl.of("users").toString()}">
-<label>Name
-<input name="name" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
-<label>Password
-<input type="password" name="password" minlength="8" maxlength="1000" autocomplete="new-password" aria-describedby="password-note"></label>
-<span class="muted" id="password-note">At least 8 characters. If left blank, the user cannot log in until a password is set.</span>
-@template.user-rights(groups = "", administrator = false)
+@template.form.input(form = frame.form(), name = "name", label = "Name", required = true, maxlength = 100)
+@template.form.password(form = frame.form(), name = "password", label = "Password", required = false)
+<span class="muted">At least 8 characters. If left blank, the user cannot log in until a password is set.</span>
+@template.user-rights(form = frame.form(), groups = "", administrator = false)
 <button>Add user</button>
 </form>
 @endif

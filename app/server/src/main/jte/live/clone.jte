@@ -2,6 +2,8 @@
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Shown
+@import java.util.Map
+@import java.util.stream.IntStream
 @param Frame frame
 @param VersionDetails version
 @param String here
@@ -12,16 +14,12 @@
 <form class="fields" method="post" action="${PageUrl.of("clone").toString()}">
 <p>A live image is a writable disk for a VM. It is created instantly and does not modify the version it is based on.@if(here != null) It is stored on ${Shown.name(here)}, the host of this server.@endif</p>
 <input type="hidden" name="key" value="${key}">
-<label>Backing version (leave blank for an empty disk) <input name="from" value="${from}" placeholder="debian or debian@2" maxlength="220"></label>
+@template.form.input(form = frame.form(), name = "from", label = "Backing version (leave blank for an empty disk)", value = from, maxlength = 220, placeholder = "debian or debian@2")
 @if(hasDisks)
-<label>Disk <select name="disk">
-@for(int disk = 0; disk < version.disks().size(); disk++)
-<option value="${disk}">${version.disks().get(disk).label()}: ${Shown.size(version.disks().get(disk).virtualBytes())}</option>
-@endfor
-</select></label>
+@template.form.select(form = frame.form(), name = "disk", label = "Disk", value = "0", options = IntStream.range(0, version.disks().size()).mapToObj(disk -> Map.entry(Integer.toString(disk), version.disks().get(disk).label() + ": " + Shown.size(version.disks().get(disk).virtualBytes()))).toList())
 @endif
-<label>Live image name <input name="name" required maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*" placeholder="vm1"></label>
-<label>Size (to enlarge the disk, or for an empty disk) <input name="size" maxlength="30" placeholder="20GiB"></label>
+@template.form.input(form = frame.form(), name = "name", label = "Live image name", required = true, maxlength = 200, placeholder = "vm1")
+@template.form.input(form = frame.form(), name = "size", label = "Size (to enlarge the disk, or for an empty disk)", maxlength = 30, placeholder = "20GiB")
 <button>Create live image</button>
 </form>
 <p>From the command line:</p>

@@ -37,10 +37,10 @@
 <p>A commit saves the current state of the disk as a new version.@if(live.isOpen()) The VM keeps running, so the version is crash-consistent. For a clean file system, run <kbd>fsfreeze</kbd> in the guest first.@endif</p>
 <input type="hidden" name="key" value="${key}">
 <input type="hidden" name="seen" value="${live.state().mark()}">
-<label>Target image <input name="image" placeholder="${defaultImage.isEmpty() ? "a new image, or one of yours" : defaultImage}" required="${defaultImage.isEmpty()}" maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"></label>
+@template.form.input(form = frame.form(), name = "image", label = "Target image", required = defaultImage.isEmpty(), maxlength = 200, placeholder = defaultImage.isEmpty() ? "a new image, or one of yours" : defaultImage)
 @if(live.readableBase() != null && !live.record().wasCommitted())<span class="muted">Enter a new name to leave ${live.readableBase().image()} unchanged. If you commit to ${live.readableBase().image()} itself, its new clones start with this disk's changes.</span>@endif
-<label>Message <input name="message" maxlength="400"></label>
-<label class="check"><input type="checkbox" name="keep-default" value="1"> Keep the current default version</label>
+@template.form.input(form = frame.form(), name = "message", label = "Message", maxlength = 400, prose = true)
+@template.form.checkbox(form = frame.form(), name = "keep-default", label = "Keep the current default version")
 <button>Commit</button>
 </form>
 <p>From the command line:</p>

@@ -87,7 +87,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     return from.equals(to.getFirst());
   }
 
-  private static InternetAddress address(String text) throws LibraryException {
+  public static InternetAddress address(String text) throws LibraryException {
     try {
       InternetAddress address = new InternetAddress(text, true);
       if (!address.isGroup() && text.chars().allMatch(c -> c >= ' ' && c <= '~')) {

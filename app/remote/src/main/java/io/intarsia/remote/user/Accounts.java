@@ -28,12 +28,8 @@ public final class Accounts implements AccountService {
   /** Makes tokens recognizable to people and secret scanners. */
   public static final String TOKEN_PREFIX = "intarsia_";
 
-  private static final int MIN_PASSWORD_LENGTH = 8;
-  private static final int MAX_PASSWORD_LENGTH = 1000;
   private static final int MAX_ACCOUNTS = 10_000;
   private static final int MAX_TOKENS_PER_USER = 50;
-  private static final int MAX_IMAGES = 50;
-  private static final int MAX_PURPOSE_LENGTH = 200;
 
   private static final FailedLogins WRONG_PASSWORDS = new FailedLogins(System::nanoTime);
 
@@ -118,14 +114,7 @@ public final class Accounts implements AccountService {
       throw new LibraryException(
           "invalid account name '" + account.name() + "': use only letters, digits and . _ @ + -");
     }
-    for (String group : account.groups()) {
-      if (!Account.isGroup(group) || account.groups().size() > Account.MAX_GROUPS) {
-        throw new LibraryException(
-            Account.isGroup(group)
-                ? "a user can be in at most " + Account.MAX_GROUPS + " groups"
-                : "invalid group name '" + group + "'");
-      }
-    }
+    AccountRules.requireGroups(account.groups());
     String email = account.email();
     if (email != null && !email.isEmpty() && !Account.isEmail(email)) {
       throw new LibraryException(
@@ -147,11 +136,7 @@ public final class Accounts implements AccountService {
   }
 
   private static String hash(String password) throws IOException {
-    if (password.length() < MIN_PASSWORD_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
-      throw new LibraryException(
-          "the password must be %d to %d characters long"
-              .formatted(MIN_PASSWORD_LENGTH, MAX_PASSWORD_LENGTH));
-    }
+    AccountRules.requirePassword(password);
     return PasswordHash.of(password);
   }
 
@@ -246,12 +231,8 @@ public final class Accounts implements AccountService {
     if (expires != null && !expires.isAfter(now)) {
       throw new LibraryException("the token lifetime must be positive");
     }
-    if (request.images().size() > MAX_IMAGES || request.purpose().length() > MAX_PURPOSE_LENGTH) {
-      throw new LibraryException(
-          request.images().size() > MAX_IMAGES
-              ? "too many images for one token; the limit is " + MAX_IMAGES
-              : "the token's purpose exceeds " + MAX_PURPOSE_LENGTH + " characters");
-    }
+    AccountRules.requireImages(request.images());
+    AccountRules.requirePurpose(request.purpose());
     String secret = TOKEN_PREFIX + Secrets.next();
     byte[] hash = Secrets.hash(secret);
     boolean releases = request.rights() == TokenRights.RELEASE;

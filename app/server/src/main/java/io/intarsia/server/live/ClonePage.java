@@ -6,6 +6,7 @@ import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.server.api.CommandWork;
+import io.intarsia.server.page.Form;
 import io.intarsia.server.page.FormKey;
 import io.intarsia.server.page.FormSubmissions;
 import io.intarsia.server.page.PageUrl;
@@ -22,9 +23,9 @@ final class ClonePage {
 
   static void show(Visit visit) throws IOException {
     new ImagePermissions(visit.user()).requireLiveImages();
-    String from = visit.value("from");
-    VersionDetails version =
-        from.isEmpty() ? null : visit.library().show(ImageReference.parse(from));
+    String from = visit.form().error() == null ? visit.value("from") : visit.form("from");
+    boolean isValid = !from.isEmpty() && visit.form().error("from") == null;
+    VersionDetails version = isValid ? visit.library().show(ImageReference.parse(from)) : null;
     Map<String, Object> values = new HashMap<>();
     values.put("version", version);
     values.put("here", visit.library().hosts().here());
@@ -39,9 +40,23 @@ final class ClonePage {
         visit,
         words,
         () -> {
-          CommandWork.of(words).run(visit.library(), Progress.none());
+          requireValid(visit);
+          String field = visit.form("size").isEmpty() ? "name" : "size";
+          visit.form().at(field, () -> CommandWork.of(words).run(visit.library(), Progress.none()));
           return PageUrl.of("live", name);
         });
+  }
+
+  private static void requireValid(Visit visit) throws IOException {
+    Form form = visit.form();
+    if (!form.text("from").isEmpty()) {
+      form.at("from", () -> visit.library().show(ImageReference.parse(form.text("from"))));
+    }
+    String name = form.text("name");
+    form.at("name", () -> ImageReference.checkName(name));
+    if (visit.library().liveRecords().list().stream().anyMatch(live -> live.name().equals(name))) {
+      throw form.invalid("name", "live image '" + name + "' already exists; choose another name");
+    }
   }
 
   private static List<String> words(Visit visit, String name) throws IOException {

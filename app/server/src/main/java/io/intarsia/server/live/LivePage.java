@@ -110,7 +110,7 @@ final class LivePage {
     words.addAll(List.of("--", name));
     String image = visit.form("image");
     if (!image.isEmpty()) {
-      ImageReference.checkName(image);
+      visit.form().at("image", () -> ImageReference.checkName(image));
       words.add(image);
     }
     return words;

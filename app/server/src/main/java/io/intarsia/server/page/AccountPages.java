@@ -5,11 +5,13 @@ import io.intarsia.remote.account.NewToken;
 import io.intarsia.remote.account.TokenRequest;
 import io.intarsia.remote.account.TokenRights;
 import io.intarsia.remote.protocol.MalformedMessageException;
+import io.intarsia.remote.user.AccountRules;
 import io.intarsia.remote.user.Accounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -48,14 +50,21 @@ final class AccountPages {
 
   static void setPassword(Visit visit) throws IOException {
     try (AccountService accounts = Accounts.of(visit.library())) {
-      accounts.setPassword(visit.user().name(), visit.form("current"), visit.form("password"));
+      Form form = visit.form();
+      String password = form.password("password");
+      form.at("password", () -> AccountRules.requirePassword(password));
+      form.at(
+          "current",
+          () -> accounts.setPassword(visit.user().name(), form.password("current"), password));
     }
     visit.redirect(PageUrl.of("account"));
   }
 
   static void createToken(Visit visit) throws IOException {
-    Set<String> images = new TreeSet<>(Set.of(visit.form("images").split("[,\\s]+", -1)));
+    Set<String> images = new TreeSet<>(List.of(visit.form("images").split("[,\\s]+", -1)));
     images.remove("");
+    visit.form().at("images", () -> AccountRules.requireImages(images));
+    visit.form().at("purpose", () -> AccountRules.requirePurpose(visit.form("purpose")));
     NewToken made;
     try (AccountService accounts = Accounts.of(visit.library())) {
       made =
@@ -76,7 +85,9 @@ final class AccountPages {
   private static @Nullable Instant expires(Visit visit) throws IOException {
     String days = visit.form("days");
     try {
-      return days.isEmpty() ? null : Instant.now().plus(Duration.ofDays(Integer.parseInt(days)));
+      return days.isEmpty() || days.equals("never")
+          ? null
+          : Instant.now().plus(Duration.ofDays(Integer.parseInt(days)));
     } catch (NumberFormatException e) {
       throw new MalformedMessageException("invalid number of days '" + days + "'");
     }

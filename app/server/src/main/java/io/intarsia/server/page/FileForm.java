@@ -118,9 +118,9 @@ final class FileForm {
     return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
   }
 
-  /** A field before the file, trimmed; "" if it is absent. */
-  String field(String name) {
-    return fields.getOrDefault(name, "");
+  /** The fields before the file. */
+  Map<String, String> fields() {
+    return fields;
   }
 
   /** The file's length in bytes. */

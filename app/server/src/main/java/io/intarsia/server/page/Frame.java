@@ -10,6 +10,7 @@ import io.intarsia.server.alert.Invocation;
  * @param server the server's URL as the user reached it, such as {@code https://host}
  * @param invocation completes the commands that a page suggests
  * @param search the search query, or ""
+ * @param form the submitted form, if the page shows it again; otherwise an empty one
  */
 public record Frame(
     String title,
@@ -19,7 +20,8 @@ public record Frame(
     String search,
     String version,
     boolean isCluster,
-    Invocation invocation) {
+    Invocation invocation,
+    Form form) {
   /** Whether the user reached the server by an address that works only on its own host. */
   public boolean isLoopback() {
     return server.matches(

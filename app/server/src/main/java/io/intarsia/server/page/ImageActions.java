@@ -2,12 +2,12 @@ package io.intarsia.server.page;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.history.NeededBase;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,34 +30,30 @@ final class ImageActions {
 
   static void describe(Visit visit) throws IOException {
     String image = visit.part("image");
-    String text = visit.form("description").replace("\r\n", "\n");
-    Map<String, String> before = visit.library().image(image).details().labels();
-    Map<String, @Nullable String> labels = new LinkedHashMap<>();
-    before.keySet().forEach(key -> labels.put(key, null));
-    for (String line : visit.form("labels").lines().toList()) {
-      if (!line.isBlank()) {
-        String[] pair = line.split("=", 2);
-        labels.put(pair[0].strip(), pair.length == 1 ? "" : pair[1].strip());
-      }
+    Form form = visit.form();
+    ImageDetails now = visit.library().image(image).details();
+    String before = Objects.requireNonNullElse(now.description(), "");
+    String text = form.merged("description", before);
+    List<ImageLabel> labels =
+        LabelLines.changes(
+            form.initial("labels", LabelLines.of(now.labels())), form.text("labels"));
+    if (!labels.isEmpty()) {
+      form.at("labels", () -> visit.library().label(image, labels));
     }
-    List<ImageLabel> changed =
-        labels.entrySet().stream()
-            .filter(label -> !Objects.equals(label.getValue(), before.get(label.getKey())))
-            .map(label -> new ImageLabel(label.getKey(), label.getValue()))
-            .toList();
-    if (!changed.isEmpty()) {
-      visit.library().label(image, changed);
-    }
-    if (!text.equals(String.valueOf(visit.library().image(image).details().description()))) {
-      visit.library().describe(image, text.isEmpty() ? null : text);
+    if (!text.equals(before)) {
+      form.at("description", () -> visit.library().describe(image, text.isEmpty() ? null : text));
     }
     visit.redirect(PageUrl.of("images", image));
   }
 
   static void lock(Visit visit) throws IOException {
     String image = visit.part("image");
-    String reason = visit.form("reason");
-    visit.library().lock(image, reason.isEmpty() ? null : reason, !visit.form("mine").isEmpty());
+    Form form = visit.form();
+    String reason = form.text("reason");
+    form.at(
+        "reason",
+        () ->
+            visit.library().lock(image, reason.isEmpty() ? null : reason, form.isChecked("mine")));
     visit.redirect(PageUrl.of("images", image, "settings"));
   }
 
@@ -68,7 +64,9 @@ final class ImageActions {
 
   static void rename(Visit visit) throws IOException {
     String name = visit.form("name");
-    visit.library().rename(visit.part("image"), name);
+    if (!name.equals(visit.part("image"))) {
+      visit.form().at("name", () -> visit.library().rename(visit.part("image"), name));
+    }
     visit.redirect(PageUrl.of("images", name));
   }
 
@@ -77,9 +75,10 @@ final class ImageActions {
     String who = visit.form("who");
     String right = visit.form("right");
     if (who.isEmpty()) {
-      throw new MalformedMessageException("specify a user or an @group");
+      throw visit.form().invalid("who", "specify a user or an @group");
     }
-    visit.library().changeAccess(visit.part("image"), List.of(new AccessGrant(who, right(right))));
+    List<AccessGrant> grants = List.of(new AccessGrant(who, right(right)));
+    visit.form().at("who", () -> visit.library().changeAccess(visit.part("image"), grants));
     visit.redirect(PageUrl.of("images", visit.part("image"), "access"));
   }
 
@@ -94,9 +93,9 @@ final class ImageActions {
   static void setOwner(Visit visit) throws IOException {
     String owner = visit.form("owner");
     if (owner.isEmpty()) {
-      throw new MalformedMessageException("specify the new owner");
+      throw visit.form().invalid("owner", "specify the new owner");
     }
-    visit.library().setOwner(visit.part("image"), owner);
+    visit.form().at("owner", () -> visit.library().setOwner(visit.part("image"), owner));
     visit.redirect(PageUrl.of("images"));
   }
 

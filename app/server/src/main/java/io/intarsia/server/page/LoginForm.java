@@ -5,13 +5,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of the login and logout pages.
  *
- * @param message the error from the last attempt, or null
- * @param name the user name entered
+ * @param name the user name to suggest
  * @param to the page to show afterwards
  * @param issuer the link that starts an OpenID Connect login, or null
  */
-public record LoginForm(
-    Kind kind, @Nullable String message, String name, String to, @Nullable String issuer) {
+public record LoginForm(Kind kind, Form form, String name, String to, @Nullable String issuer) {
 
   public enum Kind {
     LOG_IN,

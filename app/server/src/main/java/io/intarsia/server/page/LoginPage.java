@@ -5,7 +5,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.protocol.Failure;
-import io.intarsia.remote.protocol.MalformedMessageException;
+import io.intarsia.remote.user.AccountRules;
 import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.http.RequestGate;
 import io.intarsia.server.http.RequestMethod;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.server.FormFields;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * first account.
  */
 public final class LoginPage extends Handler.Abstract {
-  private static final int MAX_FIELDS = 10;
-  private static final int MAX_FORM_BYTES = 1 << 14;
-
   private final RequestGate gate;
   private final Logins logins;
 
@@ -79,7 +75,7 @@ public final class LoginPage extends Handler.Abstract {
             logins.logOut(request, response);
             redirect(response, ServerUrl.path("/login"));
           } else {
-            show(response, new LoginForm(LoginForm.Kind.LOG_OUT, null, "", "/", null));
+            show(response, new LoginForm(LoginForm.Kind.LOG_OUT, new Form(), "", "/", null));
           }
         }
         default -> {
@@ -99,11 +95,12 @@ public final class LoginPage extends Handler.Abstract {
     Fields query = Request.extractQueryParameters(request);
     String code = query.getValue("code");
     if (code == null) {
-      String hint =
-          logins.lacksAdministrator()
-              ? "No administrator account exists yet. Open the link printed by 'intarsia serve'."
-              : null;
-      show(response, form(hint, "", localPath(query.getValue("to"))));
+      Form form = new Form();
+      if (logins.lacksAdministrator()) {
+        form.reject(
+            "No administrator account exists yet. Open the link printed by 'intarsia serve'.");
+      }
+      show(response, page(form, localPath(query.getValue("to"))));
       return;
     }
     if (!RequestMethod.isHead(request)) { // a link checker must not use up the code
@@ -112,24 +109,26 @@ public final class LoginPage extends Handler.Abstract {
     redirect(response, ServerUrl.path(logins.lacksAdministrator() ? "/login/account" : "/"));
   }
 
-  private LoginForm form(@Nullable String message, String name, String to) {
+  private LoginForm page(Form form, String to) {
     String issuer =
         logins.hasIdentityProvider()
             ? PageUrl.of("login", "issuer").with("to", to).toString()
             : null;
-    return new LoginForm(LoginForm.Kind.LOG_IN, message, name, to, issuer);
+    return new LoginForm(LoginForm.Kind.LOG_IN, form, "", to, issuer);
   }
 
   private void logIn(Request request, Response response) throws IOException {
-    Fields fields = fields(request);
-    String name = value(fields, "name").strip();
-    String to = localPath(fields.getValue("to"));
+    Form form = new Form();
+    form.read(request);
+    String to = localPath(form.text("to"));
     try {
-      logins.logIn(request, response, name, value(fields, "password"));
+      form.at(
+          "password",
+          () -> logins.logIn(request, response, form.text("name"), form.password("password")));
       redirect(response, ServerUrl.path(to));
     } catch (LibraryException e) {
-      response.setStatus(Failure.of(e).kind().status());
-      show(response, form(e.getMessage(), name, to));
+      form.reject(Failure.of(e), response);
+      show(response, page(form, to));
     }
   }
 
@@ -141,36 +140,22 @@ public final class LoginPage extends Handler.Abstract {
       redirect(response, ServerUrl.path("/"));
       return;
     }
-    String name = user.name();
-    String message = null;
+    Form form = new Form();
     if (request.getMethod().equals("POST")) {
-      Fields fields = fields(request);
-      name = value(fields, "name").strip();
-      String password = value(fields, "password");
+      form.read(request);
+      String name = form.text("name");
+      String password = form.password("password");
       try {
-        accounts.addAccount(new Account(name, Set.of(), true), password);
+        form.at("password", () -> AccountRules.requirePassword(password));
+        form.at("name", () -> accounts.addAccount(new Account(name, Set.of(), true), password));
         logins.logIn(request, response, name, password);
         redirect(response, ServerUrl.path("/"));
         return;
       } catch (LibraryException e) {
-        response.setStatus(Failure.of(e).kind().status());
-        message = e.getMessage();
+        form.reject(Failure.of(e), response);
       }
     }
-    show(response, new LoginForm(LoginForm.Kind.FIRST_ACCOUNT, message, name, "/", null));
-  }
-
-  private static Fields fields(Request request) throws MalformedMessageException {
-    try {
-      return FormFields.getFields(request, MAX_FIELDS, MAX_FORM_BYTES);
-    } catch (RuntimeException e) {
-      throw new MalformedMessageException("cannot read the form: " + e.getMessage());
-    }
-  }
-
-  private static String value(Fields fields, String name) {
-    String value = fields.getValue(name);
-    return value == null ? "" : value;
+    show(response, new LoginForm(LoginForm.Kind.FIRST_ACCOUNT, form, user.name(), "/", null));
   }
 
   /** Restricts a redirect to this server, because another site could imitate its pages. */
@@ -178,9 +163,9 @@ public final class LoginPage extends Handler.Abstract {
     return to != null && to.matches("/([^/\\\\\\s\\p{Cntrl}][^\\\\\\s\\p{Cntrl}]*)?") ? to : "/";
   }
 
-  private static void show(Response response, LoginForm form) throws IOException {
+  private static void show(Response response, LoginForm page) throws IOException {
     int status = response.getStatus() == 0 ? HttpStatus.OK_200 : response.getStatus();
-    Visit.send(response, status, "login.jte", Map.of("form", form));
+    Visit.send(response, status, "login.jte", Map.of("page", page));
   }
 
   private static void redirect(Response response, String to) {

@@ -12,7 +12,8 @@ public final class ServerPages {
           Page.get("compare/{image}/{version}/{other}/{to}/lines/{path...}", LinesPage::show),
           Page.get("provenance/{image}/{version}", ProvenancePage::show),
           Page.get("upload", UploadPage::show),
-          Page.post("upload", UploadPage::take),
+          Page.post("upload", UploadPage::take, UploadPage::show),
+          Page.post("upload/check", UploadPage::check, UploadPage::show),
           Page.get("outdated", OutdatedPage::show),
           Page.get("feed", OutdatedPage::feed),
           Page.get("store", StorePage::show),
@@ -22,15 +23,16 @@ public final class ServerPages {
           Page.post("jobs/{job}/cancel", JobPages::cancel),
           Page.get("manual/{path...}", ManualPage::show),
           Page.get("users", UserPages::list),
-          Page.post("users", UserPages::add),
+          Page.post("users", UserPages::add, UserPages::list),
           Page.get("users/{user}", UserPages::show),
-          Page.post("users/{user}", UserPages::change),
-          Page.post("users/{user}/password", UserPages::setPassword),
-          Page.post("users/{user}/remove", UserPages::remove),
+          Page.post("users/{user}", UserPages::change, UserPages::show),
+          Page.post("users/{user}/password", UserPages::setPassword, UserPages::show),
+          Page.post("users/{user}/remove", UserPages::remove, UserPages::show),
           Page.get("account", AccountPages::show),
-          Page.post("account/password", AccountPages::setPassword),
-          Page.post("account/tokens", AccountPages::createToken),
-          Page.post("account/tokens/{token}/revoke", AccountPages::revokeToken));
+          Page.post("account/password", AccountPages::setPassword, AccountPages::show),
+          Page.post("account/tokens", AccountPages::createToken, AccountPages::show),
+          Page.post(
+              "account/tokens/{token}/revoke", AccountPages::revokeToken, AccountPages::show));
 
   private ServerPages() {}
 }

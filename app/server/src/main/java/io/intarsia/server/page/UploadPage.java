@@ -14,6 +14,7 @@ import io.intarsia.server.upload.Upload;
 import io.intarsia.server.upload.Uploads;
 import java.io.IOException;
 import java.util.Map;
+import org.eclipse.jetty.http.HttpStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,19 @@ final class UploadPage {
             FormKey.random()));
   }
 
+  /** Lets the script check the form before it sends the file. */
+  static void check(Visit visit) throws IOException {
+    new ImagePermissions(visit.user()).requireSending();
+    request(visit, visit.form("length").equals("0"));
+    visit.response().setStatus(HttpStatus.NO_CONTENT_204);
+  }
+
   static void take(Visit visit) throws IOException {
     new ImagePermissions(visit.user()).requireSending();
     FileForm form = FileForm.open(visit.request());
-    CheckInRequest request = request(form);
-    String key = form.field("key");
+    visit.form().add(form.fields());
+    CheckInRequest request = request(visit, form.length() == 0);
+    String key = visit.form("key");
     Job job = find(visit, request, key);
     if (job == null) {
       Uploads uploads = visit.uploads();
@@ -72,16 +81,27 @@ final class UploadPage {
     return visit.jobs().find(visit.user(), CHECK_IN, request.name(), key);
   }
 
-  private static CheckInRequest request(FileForm form) throws IOException {
-    String image = form.field("image");
-    ImageReference.checkName(image);
-    if (form.field("key").isEmpty() || form.length() == 0) {
-      throw new MalformedMessageException("no disk image was selected, or the file is empty");
+  /** Refuses what the check-in would refuse only after the whole file has arrived. */
+  private static CheckInRequest request(Visit visit, boolean isEmpty) throws IOException {
+    Form form = visit.form();
+    String image = form.text("image");
+    form.at("image", () -> ImageReference.checkName(image));
+    form.at("image", () -> visit.library().edits().requireCheckIn(image));
+    String base = form.text("derived-from");
+    ImageReference parent =
+        base.isEmpty() ? null : form.parse("derived-from", () -> ImageReference.parse(base));
+    if (parent != null) {
+      form.at("derived-from", () -> visit.library().version(parent));
     }
-    String base = form.field("derived-from");
-    String message = form.field("message");
+    if (isEmpty) {
+      throw form.invalid("file", "no disk image was selected, or the file is empty");
+    }
+    if (form.text("key").isEmpty()) {
+      throw new MalformedMessageException("the form is incomplete; submit it again");
+    }
+    String message = form.text("message");
     return CheckInRequest.builder(image)
-        .derivedFrom(base.isEmpty() ? null : ImageReference.parse(base))
+        .derivedFrom(parent)
         .message(message.isEmpty() ? null : message)
         .build();
   }

@@ -3,6 +3,7 @@ package io.intarsia.server.page;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.user.AccountRules;
 import io.intarsia.remote.user.Accounts;
 import java.io.IOException;
 import java.util.Comparator;
@@ -26,11 +27,15 @@ final class UserPages {
   }
 
   static void add(Visit visit) throws IOException {
-    String password = visit.form("password");
+    Form form = visit.form();
+    Account account =
+        new Account(form.text("name"), groups(form, ""), form.isChecked("administrator"));
+    String password = form.password("password");
+    if (!password.isEmpty()) {
+      form.at("password", () -> AccountRules.requirePassword(password));
+    }
     try (AccountService accounts = Accounts.of(visit.library())) {
-      accounts.addAccount(
-          new Account(visit.form("name"), groups(visit), isOn(visit, "administrator")),
-          password.isEmpty() ? null : password);
+      form.at("name", () -> accounts.addAccount(account, password.isEmpty() ? null : password));
     }
     visit.redirect(PageUrl.of("users"));
   }
@@ -64,18 +69,24 @@ final class UserPages {
 
   static void change(Visit visit) throws IOException {
     try (AccountService accounts = Accounts.of(visit.library())) {
-      accounts.changeAccount(
-          find(accounts, visit.part("user"))
-              .withGroups(groups(visit))
-              .withAdministrator(isOn(visit, "administrator"))
-              .withDisabled(isOn(visit, "disabled")));
+      Form form = visit.form();
+      Account now = find(accounts, visit.part("user"));
+      Account changed =
+          now.withGroups(groups(form, String.join(", ", new TreeSet<>(now.groups()))))
+              .withAdministrator(form.merged("administrator", now.administrator()))
+              .withDisabled(form.merged("disabled", now.disabled()));
+      form.at(
+          changed.disabled() ? "disabled" : "administrator", () -> accounts.changeAccount(changed));
     }
     visit.redirect(PageUrl.of("users"));
   }
 
   static void setPassword(Visit visit) throws IOException {
     try (AccountService accounts = Accounts.of(visit.library())) {
-      accounts.setPassword(visit.part("user"), null, visit.form("password"));
+      Form form = visit.form();
+      form.at(
+          "password",
+          () -> accounts.setPassword(visit.part("user"), null, form.password("password")));
     }
     visit.redirect(PageUrl.of("users", visit.part("user")));
   }
@@ -87,17 +98,14 @@ final class UserPages {
     visit.redirect(PageUrl.of("users"));
   }
 
-  private static boolean isOn(Visit visit, String name) throws IOException {
-    return !visit.form(name).isEmpty();
-  }
-
   /** Splits on commas only, because Active Directory group names contain spaces. */
-  private static Set<String> groups(Visit visit) throws IOException {
+  private static Set<String> groups(Form form, String current) throws IOException {
     Set<String> groups = new TreeSet<>();
-    for (String group : visit.form("groups").split(",", -1)) {
+    for (String group : form.merged("groups", current).split(",", -1)) {
       groups.add(group.strip().replaceFirst("^@", ""));
     }
     groups.remove("");
+    form.at("groups", () -> AccountRules.requireGroups(groups));
     return groups;
   }
 }

@@ -17,7 +17,6 @@ import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.FormFields;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Fields;
@@ -28,13 +27,11 @@ public record Visit(
     Request request,
     Response response,
     Map<String, String> parts,
+    Form form,
     LocalServices library,
     Principal user,
     Jobs jobs,
     Uploads uploads) {
-  private static final int MAX_FIELDS = 200;
-  private static final int MAX_FORM_BYTES = 1 << 16;
-
   public String part(String name) {
     return parts.getOrDefault(name, "");
   }
@@ -87,13 +84,8 @@ public record Visit(
   }
 
   /** A trimmed form field; "" if it is absent. */
-  public String form(String name) throws MalformedMessageException {
-    try {
-      String value = FormFields.getFields(request, MAX_FIELDS, MAX_FORM_BYTES).getValue(name);
-      return value == null ? "" : value.strip();
-    } catch (RuntimeException e) {
-      throw new MalformedMessageException("cannot read the form: " + e.getMessage());
-    }
+  public String form(String name) {
+    return form.text(name);
   }
 
   /**
@@ -117,7 +109,8 @@ public record Visit(
             value("q"),
             BuildInfo.read().version(),
             isCluster,
-            Invocation.of(library, server)));
+            Invocation.of(library, server),
+            form));
     send(response, Math.max(response.getStatus(), HttpStatus.OK_200), template, all);
   }
 

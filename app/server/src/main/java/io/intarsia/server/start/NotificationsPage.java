@@ -4,18 +4,19 @@ import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.MailServer;
 import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.command.notify.Webhook;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.notify.Notifications;
+import io.intarsia.server.page.Form;
 import io.intarsia.server.page.PageUrl;
 import io.intarsia.server.page.Visit;
+import io.intarsia.server.user.ServerUrl;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,60 +29,68 @@ final class NotificationsPage {
   }
 
   static void show(Visit visit) throws IOException {
-    show(visit, "", Map.of());
-  }
-
-  private static void show(Visit visit, String error, Map<String, String> sent) throws IOException {
     Notifications all = of(visit);
+    NotifySettings settings = all.settings();
     visit.show(
         "Notifications",
         "notifications.jte",
-        Map.of("channels", all.states(), "settings", all.settings(), "error", error, "sent", sent));
+        Map.of("channels", all.states(), "settings", settings, "link", link(visit, settings)));
+  }
+
+  /** Until something is configured, the form suggests this server's URL. */
+  private static String link(Visit visit, NotifySettings settings) {
+    String suggested = settings.channels().isEmpty() ? ServerUrl.of(visit.request(), "") : "";
+    return Objects.requireNonNullElse(settings.link(), suggested);
   }
 
   static void save(Visit visit) throws IOException {
-    Notifications all = of(visit);
-    String url = visit.form("webhook"); // reads the whole form before the store is locked
-    String link = visit.form("link");
-    Map<String, String> sent = new HashMap<>();
-    try {
-      Webhook entered = url.isEmpty() ? null : Webhook.of(url);
-      sent.put("webhook", url); // it is valid, so it need not be typed again after another error
-      all.change(old -> {
-        Webhook kept = visit.form("remove-webhook").isEmpty() ? old.webhook() : null;
-        return new NotifySettings(
-            entered == null ? kept : entered,
-            mail(visit, old.mail()),
-            link.isEmpty() ? null : NotifySettings.checkedLink(link));
-      });
-      visit.redirect(PageUrl.of("notifications"));
-    } catch (LibraryException e) {
-      for (String field : List.of("to", "smtp", "port", "user", "tls", "from", "link")) {
-        sent.put(field, visit.form(field));
-      }
-      visit.response().setStatus(Failure.of(e).kind().status());
-      show(visit, Failure.of(e).message(), sent);
-    }
+    Form form = visit.form();
+    of(visit)
+        .change(old -> {
+          String link = form.merged("link", link(visit, old));
+          return new NotifySettings(
+              webhook(form, old.webhook()),
+              mail(form, old.mail()),
+              link.isEmpty() ? null : form.parse("link", () -> NotifySettings.checkedLink(link)));
+        });
+    visit.redirect(PageUrl.of("notifications"));
   }
 
-  private static @Nullable Mail mail(Visit visit, @Nullable Mail old) throws IOException {
+  private static @Nullable Webhook webhook(Form form, @Nullable Webhook old) throws IOException {
+    if (!form.text("webhook").isEmpty()) {
+      return form.parse("webhook", () -> Webhook.of(form.text("webhook")));
+    }
+    return form.isChecked("remove-webhook") ? null : old;
+  }
+
+  private static @Nullable Mail mail(Form form, @Nullable Mail old) throws IOException {
+    String recipients = form.merged("to", old == null ? "" : String.join("\n", old.to()));
     List<String> to =
-        visit.form("to").lines().map(String::strip).filter(each -> !each.isEmpty()).toList();
+        recipients.lines().map(String::strip).filter(each -> !each.isEmpty()).toList();
     if (to.isEmpty()) {
       return null;
     }
+    MailServer before = old == null ? MailServer.NONE : MailServer.of(old);
     MailServer entered =
         new MailServer(
-            visit.form("smtp"),
-            visit.form("port"),
-            visit.form("user"),
-            !visit.form("tls").isEmpty());
+            form.merged("smtp", before.host()),
+            form.merged("port", before.port()),
+            form.merged("user", before.user()),
+            form.merged("tls", before.isTls()));
     String server =
-        old != null && entered.equals(MailServer.of(old)) ? old.server() : entered.url();
-    String from = visit.form("from").isEmpty() ? to.getFirst() : visit.form("from");
+        old != null && entered.equals(before)
+            ? old.server()
+            : form.parse(entered.host().isEmpty() ? "smtp" : "port", entered::url);
+    String sender = form.merged("from", old == null || old.hasDefaultSender() ? "" : old.from());
+    String from = sender.isEmpty() ? to.getFirst() : sender;
     String kept = old == null ? null : old.passwordFor(server);
-    return Mail.of(
-        to, from, server, visit.form("password").isEmpty() ? kept : visit.form("password"));
+    String password = form.password("password").isEmpty() ? kept : form.password("password");
+    for (String address : to) {
+      form.at("to", () -> Mail.address(address));
+    }
+    form.at("from", () -> Mail.address(from));
+    String field = entered.user().isEmpty() == (password == null) ? "smtp" : "password";
+    return form.parse(field, () -> Mail.of(to, from, server, password));
   }
 
   static void test(Visit visit) throws IOException {

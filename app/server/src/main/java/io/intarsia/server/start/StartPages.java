@@ -20,7 +20,7 @@ public final class StartPages {
           Page.get("attempts/{image}", AttemptPages::list),
           Page.get("attempts/{image}/{attempt}", AttemptPages::show),
           Page.get("notifications", NotificationsPage::show),
-          Page.post("notifications", NotificationsPage::save),
+          Page.post("notifications", NotificationsPage::save, NotificationsPage::show),
           Page.post("notifications/test", NotificationsPage::test));
 
   private StartPages() {}

@@ -89,9 +89,34 @@ async function upload(file, address) {
   }
 }
 
+/** Asks the server whether it would accept the form, and shows its messages at the fields. */
+async function check(fields, file) {
+  const body = new URLSearchParams([...fields].filter(([name]) => name !== 'file'));
+  body.set('length', file.size);
+  const answer = await send('POST', form.action + '/check', {}, body);
+  const page = new DOMParser().parseFromString(answer.responseText, 'text/html');
+  for (const error of form.querySelectorAll('.field-error')) {
+    error.textContent = page.getElementById(error.id)?.textContent;
+    const control = error.parentElement.querySelector('input');
+    control.ariaInvalid = error.textContent ? 'true' : null;
+    if (error.textContent) {
+      control.focus();
+    }
+  }
+  if (answer.status !== 204 && !form.querySelector('[aria-invalid]')) {
+    throw new Error(page.querySelector('.problem')?.textContent ?? answer.statusText);
+  }
+  return answer.status === 204;
+}
+
 async function run() {
   const fields = new FormData(form);
   const file = fields.get('file');
+  if (!await check(fields, file)) {
+    button.disabled = false;
+    return;
+  }
+  progress.hidden = false;
   const memory = ['upload', file.name, file.size, file.lastModified].join(':');
   const address = await begin(file, memory);
   await upload(file, address);
@@ -110,7 +135,7 @@ async function run() {
 form.addEventListener('submit', event => {
   event.preventDefault();
   button.disabled = true;
-  progress.hidden = false;
+  status.textContent = '';
   run().catch(error => {
     status.textContent = 'Upload failed: ' + error.message;
     button.disabled = false;

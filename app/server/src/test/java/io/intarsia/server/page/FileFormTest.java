@@ -29,7 +29,7 @@ class FileFormTest {
     String file = "\0\r\n--xyz\r\n\u00ff";
     String all = FIELD + HEAD + file + END;
     FileForm form = open(all, all.length());
-    assertThat(form.field("image")).isEqualTo("web");
+    assertThat(form.fields().get("image")).isEqualTo("web");
     assertThat(form.length()).isEqualTo(file.length());
     assertThat(form.file().readAllBytes()).isEqualTo(file.getBytes(StandardCharsets.ISO_8859_1));
   }
