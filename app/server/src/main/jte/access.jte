@@ -26,12 +26,14 @@
 <h2>Grant a permission</h2>
 <form class="fields" method="post" action="${PageUrl.of("images", name, "access").toString()}">
 @template.form.input(form = frame.form(), name = "who", label = "User, @group or @everybody", required = true, maxlength = 200)
+@if(frame.form().error("who") != null)@template.form.checkbox(form = frame.form(), name = "force-who", label = "Use this name even if it does not exist yet")@endif
 @template.form.select(form = frame.form(), name = "right", label = "Permission", value = "read", options = List.of(Map.entry("read", "read: check out, browse, clone"), Map.entry("write", "write: also add versions, describe, lock"), Map.entry("admin", "admin: also remove, rename, manage permissions")))
 <button>Grant</button>
 </form>
 <h2>Owner</h2>
 <form class="fields" method="post" action="${PageUrl.of("images", name, "owner").toString()}">
 @template.form.input(form = frame.form(), name = "owner", label = "New owner", required = true, maxlength = 200)
+@if(frame.form().error("owner") != null)@template.form.checkbox(form = frame.form(), name = "force-owner", label = "Use this name even if it does not exist yet")@endif
 <button class="danger">Transfer ownership</button>
 </form>
 @endif

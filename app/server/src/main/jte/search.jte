@@ -32,8 +32,8 @@
 @endif
 @endfor
 </nav>
-@if(text.sha256() == null && found.stream().anyMatch(each -> each.kind() == Kind.FILES))
-<nav class="bar" aria-label="Versions to search"><span class="muted">File names in:</span>
+@if(text.sha256() == null && found.stream().anyMatch(each -> each.kind() == Kind.FILES || each.kind() == Kind.PACKAGES))
+<nav class="bar" aria-label="Versions to search"><span class="muted">Packages and file names in:</span>
 <a href="${SearchResultView.address(new SearchText(text.typed(), false), only).toString()}" aria-current="${text.allVersions() ? null : "page"}">default versions</a> ·
 <a href="${SearchResultView.address(new SearchText(text.typed(), true), only).toString()}" aria-current="${text.allVersions() ? "page" : null}">all versions and older backups</a>
 </nav>
@@ -72,7 +72,7 @@
 @if(text.sha256() != null)
 <p class="muted">A SHA-256 search covers all versions that you can read, and the file contents of default versions. A disk is found only after <code>intarsia digest</code> has computed its hash.</p>
 @elseif(found.stream().anyMatch(SearchResultView::hasAllVersions))
-<p class="muted">This search covers the file names of all versions that you can read, and the packages and file contents of default versions. A file that is in several versions links to its history.</p>
+<p class="muted">This search covers the packages and file names of all versions that you can read, and the file contents of default versions. A file that is in several versions links to its history.</p>
 @elseif(only != Kind.IMAGES)
 <p class="muted">This search covers the default versions of the images that you can read.@if(text.kinds().contains(Kind.FILES)) To find a deleted file, <a href="${SearchResultView.address(new SearchText(text.typed(), true), Kind.FILES).toString()}">search all versions</a>.@endif</p>
 @endif

@@ -28,6 +28,7 @@ public final class Browser implements AutoCloseable {
   public Browser(String server) {
     this.server = server;
     driver = Chromium.start(Chromium.BINARY);
+    driver.manage().timeouts().scriptTimeout(TIMEOUT.multipliedBy(2));
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
@@ -65,6 +66,24 @@ public final class Browser implements AutoCloseable {
     WebElement field = driver.findElement(By.name(name));
     field.clear();
     field.sendKeys(text);
+  }
+
+  public String value(String name) {
+    return String.valueOf(driver.findElement(By.name(name)).getDomProperty("value"));
+  }
+
+  /** The visible text that describes a field, such as its error. */
+  public String description(String name) {
+    String id = driver.findElement(By.name(name)).getDomAttribute("aria-describedby");
+    return driver.findElement(By.id(Objects.requireNonNull(id))).getText();
+  }
+
+  /** Runs the body of an asynchronous function that returns an array. */
+  public List<String> run(String script, Object... arguments) {
+    Object result =
+        driver.executeScript(
+            "return (async function () {" + script + "})(...arguments)", arguments);
+    return ((List<?>) Objects.requireNonNull(result)).stream().map(String::valueOf).toList();
   }
 
   /** Clicks the button, link or label with this text in the main content. */

@@ -14,4 +14,12 @@ public final class PageAddresses {
         .distinct()
         .toList();
   }
+
+  /** The addresses whose forms are shown again after a mistake. */
+  public static List<String> ofForms() {
+    return Pages.ALL.stream()
+        .filter(page -> page.again() != null)
+        .map(page -> String.join("/", page.path().parts()))
+        .toList();
+  }
 }

@@ -358,11 +358,31 @@ public interface Library extends AutoCloseable {
   /**
    * Grants or revokes permissions on an image. The owner and administrators always have all
    * permissions.
+   *
+   * @throws LibraryException if the store has accounts, and a grantee is unknown to it and its host
    */
   void changeAccess(String name, List<AccessGrant> grants) throws IOException;
 
-  /** Transfers the ownership of an image to another user. */
+  /**
+   * Like {@link #changeAccess(String, List)}.
+   *
+   * @param allowUnknown whether to accept users and groups that do not exist yet
+   */
+  void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown) throws IOException;
+
+  /**
+   * Transfers the ownership of an image to another user.
+   *
+   * @throws LibraryException if the store has accounts, and the user is unknown to it and its host
+   */
   void setOwner(String name, String owner) throws IOException;
+
+  /**
+   * Like {@link #setOwner(String, String)}.
+   *
+   * @param allowUnknown whether to accept a user who does not exist yet
+   */
+  void setOwner(String name, String owner, boolean allowUnknown) throws IOException;
 
   /**
    * Sets the description of an image.

@@ -725,12 +725,24 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public void changeAccess(String name, List<AccessGrant> grants) throws IOException {
-    workspaces.run(workspace -> new DetailChanges(workspace).changeAccess(name, grants));
+    changeAccess(name, grants, false);
+  }
+
+  @Override
+  public void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown)
+      throws IOException {
+    workspaces.run(
+        workspace -> new DetailChanges(workspace).changeAccess(name, grants, allowUnknown));
   }
 
   @Override
   public void setOwner(String name, String owner) throws IOException {
-    workspaces.run(workspace -> new DetailChanges(workspace).setOwner(name, owner));
+    setOwner(name, owner, false);
+  }
+
+  @Override
+  public void setOwner(String name, String owner, boolean allowUnknown) throws IOException {
+    workspaces.run(workspace -> new DetailChanges(workspace).setOwner(name, owner, allowUnknown));
   }
 
   @Override

@@ -31,6 +31,9 @@ public final class AccessCommand extends LibraryCommand {
   private final Argument<String> owner =
       option("--owner", "USER", "Transfer ownership to USER. The owner has all permissions.");
 
+  private final Argument<Boolean> force =
+      flag("--force", "Accept a user or group that does not exist yet.");
+
   public AccessCommand(Intarsia program) {
     super(
         program,
@@ -64,12 +67,12 @@ public final class AccessCommand extends LibraryCommand {
     revoked.get().forEach(who -> changes.add(new AccessGrant(who, null)));
     changes.addAll(grants.get());
     if (!changes.isEmpty()) {
-      library.changeAccess(name.get(), changes);
+      library.changeAccess(name.get(), changes, force.get());
     }
     // Read this first: after a change of owner, the image may be invisible to this user.
     ImageSummary image = library.image(name.get());
     if (!owner.isAbsent()) {
-      library.setOwner(name.get(), owner.get());
+      library.setOwner(name.get(), owner.get(), force.get());
     }
     String currentOwner = owner.orElse(image.owner());
     printResult(

@@ -27,7 +27,7 @@ public interface AccountService extends AutoCloseable {
   /**
    * Replaces the groups and other attributes of the account with this name.
    *
-   * @throws LibraryException if the account does not exist
+   * @throws LibraryException if the account does not exist, or no administrator would remain
    * @throws NotAllowedException if the caller is not an administrator
    */
   void changeAccount(Account account) throws IOException;
@@ -35,7 +35,7 @@ public interface AccountService extends AutoCloseable {
   /**
    * Removes an account and its tokens. The user's images are kept.
    *
-   * @throws LibraryException if the account does not exist
+   * @throws LibraryException if the account does not exist, or no administrator would remain
    * @throws NotAllowedException if the caller is not an administrator
    */
   void removeAccount(String name) throws IOException;

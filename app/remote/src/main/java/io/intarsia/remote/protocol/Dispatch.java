@@ -116,6 +116,8 @@ public final class Dispatch {
       case LOCK_BY -> library().lock(arg(), arg(), booleanArg());
       case ACCESS -> library().changeAccess(arg(), arg());
       case SET_OWNER -> library().setOwner(arg(), arg());
+      case ACCESS_UNKNOWN -> library().changeAccess(arg(), arg(), booleanArg());
+      case SET_OWNER_UNKNOWN -> library().setOwner(arg(), arg(), booleanArg());
       case DESCRIBE -> library().describe(arg(), arg());
       case LABEL -> library().label(arg(), arg());
       case REINDEX -> result = library().reindex(arg(), arg());

@@ -4,6 +4,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.KnownUsers;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.AccessToken;
@@ -98,7 +99,7 @@ public final class Accounts implements AccountService {
     database.forget(name);
     if (database.accounts.get().removed().contains(name)
         && !account.takesOver()
-        && !SystemUsers.has(library, name)) {
+        && !KnownUsers.isOnHost(name)) {
       library.renameUser(name, Account.former(name));
     }
   }
@@ -148,13 +149,28 @@ public final class Accounts implements AccountService {
     takeOver(account);
     database.accounts.change(before -> {
       StoredAccounts.Entry old = requireAccount(before, account.name());
-      return before.with(
+      return keepingAdministrator(
+          before,
           account.name(),
           new StoredAccounts.Entry(toStore(account, old.account().email()), old.password()));
     });
     if (account.disabled()) {
       database.endSessions(account.name());
     }
+  }
+
+  /** Replaces or removes an account, unless nobody could manage the server afterwards. */
+  private static StoredAccounts keepingAdministrator(
+      StoredAccounts before, String name, StoredAccounts.@Nullable Entry entry)
+      throws LibraryException {
+    StoredAccounts after = before.with(name, entry);
+    if (before.hasActiveAdministrator() && !after.hasActiveAdministrator()) {
+      throw new LibraryException(
+          "'"
+              + name
+              + "' is the only administrator who can log in; make another account an administrator first");
+    }
+    return after;
   }
 
   private static Account toStore(Account account, @Nullable String oldEmail) {
@@ -177,8 +193,8 @@ public final class Accounts implements AccountService {
   @Override
   public void removeAccount(String name) throws IOException {
     permissions.requireAdministrator();
-    database.accounts.change(
-        before -> before.with(requireAccount(before, name).account().name(), null));
+    database.accounts.change(before ->
+        keepingAdministrator(before, requireAccount(before, name).account().name(), null));
     database.forget(name);
   }
 

@@ -31,6 +31,13 @@ public record StoredAccounts(List<Entry> all, Set<String> removed) {
         .orElse(null);
   }
 
+  /** Whether an administrator can log in, with a password or through the identity provider. */
+  boolean hasActiveAdministrator() {
+    return all.stream()
+        .filter(entry -> entry.password() != null || entry.account().subject() != null)
+        .anyMatch(entry -> entry.account().administrator() && !entry.account().disabled());
+  }
+
   /** Returns a copy with the named account replaced or removed. */
   public StoredAccounts with(String name, @Nullable Entry entry) {
     List<Entry> changed = new ArrayList<>(all);

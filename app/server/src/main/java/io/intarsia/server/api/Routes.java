@@ -40,7 +40,7 @@ final class Routes {
           Route.of("GET", "images/{image}/removed", "versions --removed {image}"),
           Route.of("GET", "images/{image}/log", "log {image}", "since"),
           Route.of("GET", "images/{image}/access", "access {image}"),
-          Route.of("PUT", "images/{image}/access", "access {image}", "grant revoke owner"),
+          Route.of("PUT", "images/{image}/access", "access {image}", "grant revoke owner force"),
           Route.of("PUT", "images/{image}/description", "describe {image} {text}"),
           Route.of("PUT", "images/{image}/labels", "label {image} {label}"),
           Route.of("PUT", "images/{image}/default/{version}", "default {image} {version}"),

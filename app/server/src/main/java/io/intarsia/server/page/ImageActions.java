@@ -78,7 +78,15 @@ final class ImageActions {
       throw visit.form().invalid("who", "specify a user or an @group");
     }
     List<AccessGrant> grants = List.of(new AccessGrant(who, right(right)));
-    visit.form().at("who", () -> visit.library().changeAccess(visit.part("image"), grants));
+    visit
+        .form()
+        .at(
+            "who",
+            () ->
+                visit
+                    .library()
+                    .changeAccess(
+                        visit.part("image"), grants, visit.form().isChecked("force-who")));
     visit.redirect(PageUrl.of("images", visit.part("image"), "access"));
   }
 
@@ -95,7 +103,14 @@ final class ImageActions {
     if (owner.isEmpty()) {
       throw visit.form().invalid("owner", "specify the new owner");
     }
-    visit.form().at("owner", () -> visit.library().setOwner(visit.part("image"), owner));
+    visit
+        .form()
+        .at(
+            "owner",
+            () ->
+                visit
+                    .library()
+                    .setOwner(visit.part("image"), owner, visit.form().isChecked("force-owner")));
     visit.redirect(PageUrl.of("images"));
   }
 

@@ -53,7 +53,7 @@ final class SearchPage {
         found.stream().anyMatch(each -> each.hasAllVersions() && each.answer() != null);
     List<Unexamined> parts = new ArrayList<>(coverage.ofImages(null, allVersions));
     if (found.stream().anyMatch(each -> each.kind() == Kind.PACKAGES && each.answer() != null)) {
-      parts.addAll(coverage.ofPackages(null, false));
+      parts.addAll(coverage.ofPackages(null, allVersions));
     }
     return parts;
   }
@@ -102,8 +102,11 @@ final class SearchPage {
   }
 
   private static SearchResult inBackground(Search search, Kind kind) throws IOException {
-    if (kind == Kind.FILES && search.text().allVersions()) {
+    if (kind != Kind.WORDS && search.text().allVersions()) {
       search.library().coverage().ofImages(null, true); // fills the cache that the page reads
+    }
+    if (kind == Kind.PACKAGES && search.text().allVersions()) {
+      search.library().coverage().ofPackages(null, true);
     }
     return search.find(kind);
   }

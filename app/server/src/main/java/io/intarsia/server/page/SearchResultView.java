@@ -41,9 +41,9 @@ public record SearchResultView(
     return address(text, kind);
   }
 
-  /** Whether these are files from all versions, at the user's request. */
+  /** Whether these are files or packages from all versions, at the user's request. */
   public boolean hasAllVersions() {
-    return kind == Kind.FILES && text.allVersions();
+    return (kind == Kind.FILES || kind == Kind.PACKAGES) && text.allVersions();
   }
 
   public static PageUrl history(SearchHit hit) {
@@ -71,7 +71,7 @@ public record SearchResultView(
   /** The text for a hit that other versions have too. Default versions count as images. */
   public String others(int versions) {
     String unit =
-        kind == Kind.FILES && (text.allVersions() || text.sha256() != null) ? "version" : "image";
+        hasAllVersions() || (kind == Kind.FILES && text.sha256() != null) ? "version" : "image";
     return Shown.count(versions - 1) + " more " + unit + (versions == 2 ? "" : "s");
   }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A package query on default versions: by name or source, and by version. */
+/** A package query on default versions, or on all: by name or source, and by version. */
 final class PackageFilter {
   private static final Pattern NAME_AND_VERSION =
       Pattern.compile("([^\\s<>=]+)(?:\\s+|@)(v?\\d[^\\s<>=]*)");
@@ -26,6 +26,7 @@ final class PackageFilter {
   private final PackageCondition condition;
   private final List<String> words;
   private final VersionConstraint version;
+  private final boolean allVersions;
 
   /** One version of a package, and the images that have it. */
   private static final class Row {
@@ -61,6 +62,7 @@ final class PackageFilter {
     this.words = isPattern ? List.of() : SearchText.words(parsed.name());
     String name = isSubstring ? "*" + SearchText.literal(words.getFirst()) + "*" : parsed.name();
     this.condition = new PackageCondition(parsed.manager(), caseInsensitive(name), List.of());
+    this.allVersions = text.allVersions();
     this.version = new VersionConstraint(parsed.bounds());
   }
 
@@ -119,7 +121,7 @@ final class PackageFilter {
     // the index returns the same object for a package, however many images have it
     IdentityHashMap<InstalledPackage, Optional<Row>> seen = new IdentityHashMap<>();
     library.searchPackages(
-        new PackageQuery(List.of(condition), null, false),
+        new PackageQuery(List.of(condition), null, allVersions),
         (image, each) ->
             seen.computeIfAbsent(each, _ -> row(rows, each)).ifPresent(row -> row.add(image)));
     return rows;

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The trimmed search query.
  *
- * @param allVersions whether file names are searched in all versions instead of the default ones
+ * @param allVersions whether packages and file names are searched in all versions instead of the
+ *     default ones
  */
 public record SearchText(String typed, boolean allVersions) {
   /** The rank of a name that does not contain the text. */

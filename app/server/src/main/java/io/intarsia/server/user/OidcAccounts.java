@@ -3,11 +3,11 @@ package io.intarsia.server.user;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.KnownUsers;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.remote.user.AccountDatabase;
 import io.intarsia.remote.user.StoredAccounts;
-import io.intarsia.remote.user.SystemUsers;
 import io.intarsia.server.oidc.Admission;
 import io.intarsia.server.oidc.OidcUser;
 import java.io.IOException;
@@ -109,7 +109,7 @@ record OidcAccounts(Library library, AccountDatabase database, Admission admissi
     return name.equals("root")
         || database.accounts.get().find(name) != null
         || database.accounts.get().removed().contains(name)
-        || SystemUsers.has(library, name)
+        || KnownUsers.isOnHost(name)
         || library.list().stream().anyMatch(mentions);
   }
 }

@@ -82,7 +82,7 @@ class ApiTest {
           "GET log: log?since=2020-01-01",
           "GET images/{image}/log: images/disk/log",
           "GET images/{image}/access: images/disk/access",
-          "PUT images/{image}/access: images/disk/access?grant=bert:read&grant=%40web:write",
+          "PUT images/{image}/access: images/disk/access?grant=bert:read&grant=%40web:write&force=true",
           "PUT images/{image}/description: images/disk/description?text=a+disk",
           "PUT images/{image}/labels: images/disk/labels?label=team%3Dweb&label=a%3Db",
           "PUT images/{image}/default/{version}: images/disk/default/1",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.NotAllowedException;
@@ -14,6 +15,9 @@ import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.remote.account.Account;
+import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.user.Accounts;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -166,5 +170,19 @@ class ProjectRulesTest {
         .isEqualTo(200);
     assertThat(send("over:member", "GET", "/api/images", service, "nova:service").statusCode())
         .isEqualTo(401);
+  }
+
+  @Test
+  void refusesAnUnknownLibraryUserAsOwner(@TempDir Path home) throws IOException {
+    try (Cloud own = new Cloud(home.resolve("store"));
+        AccountService accounts = Accounts.of(LibraryServices.of(own.library))) {
+      accounts.addAccount(new Account("anna.test", Set.of(), false), null);
+      String image = "images/" + own.image(OWNER, "{}", new byte[] {1});
+      String patch = "[{\"op\":\"replace\",\"path\":\"/owner\",\"value\":\"intarsia:USER\"}]";
+      assertThat(own.status(ADMIN, "PATCH", image, patch.replace("USER", "ana.test")))
+          .isEqualTo(409);
+      assertThat(own.status(ADMIN, "PATCH", image, patch.replace("USER", "anna.test")))
+          .isEqualTo(200);
+    }
   }
 }

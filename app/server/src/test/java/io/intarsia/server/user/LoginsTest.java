@@ -12,6 +12,7 @@ import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.account.TokenRequest;
 import io.intarsia.remote.account.TokenRights;
+import io.intarsia.remote.user.AccountDatabase;
 import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
@@ -244,7 +245,7 @@ class LoginsTest {
       assertThat(browser.open("/api/config").statusCode()).isEqualTo(200);
       assertThat(server.firstLogin()).isNull();
     }
-    accounts.removeAccount("boss");
+    new AccountDatabase(library.serviceFiles()).accounts.change(all -> all.with("boss", null));
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -52,7 +53,7 @@ public record CheckIn(
     try (SourceFile source = source();
         StoredBacking backing = storedBacking();
         DiskImage image = open(source, backing)) {
-      requireStorable(image);
+      requireStorable(request, image);
       try {
         ChangedBase base = backing == null ? null : backing.base(image);
         ApplianceImage box = VagrantRules.boxToKeep(request, image);
@@ -81,7 +82,7 @@ public record CheckIn(
     VagrantRules.BaseBox box = VagrantRules.BaseBox.of(workspace, id);
     ByteSource disk = changed.disk();
     DiskImage image = new GivenDisk(disk, box.attachmentsFor(disk));
-    requireStorable(image);
+    requireStorable(request, image);
     ChangedBase base =
         id == null
             ? null
@@ -159,7 +160,7 @@ public record CheckIn(
   private CheckInResult store(CheckInRequest effective, GivenMachine machine, Quarantine quarantine)
       throws IOException {
     try (MachineImage image = MachineImage.open(workspace, machine)) {
-      requireStorable(image);
+      requireStorable(request, image);
       ChangedBase base = image.base(workspace);
       return new ImageCheckIn(
               new CheckInContext(
@@ -223,7 +224,7 @@ public record CheckIn(
     ImageOptions options = new ImageOptions(Unpacking.none(), false);
     try (SourceFile source = SourceFile.open(file, request.ignoreWriters());
         DiskImage image = open(request, source.source(), options)) {
-      requireStorable(image);
+      requireStorable(request, image);
     } catch (UnsupportedException e) {
       return; // the check-in unpacks the image, or reports the same
     }
@@ -256,7 +257,12 @@ public record CheckIn(
     return disk;
   }
 
-  private static void requireStorable(DiskImage image) throws LibraryException {
+  private static void requireStorable(CheckInRequest request, DiskImage image)
+      throws LibraryException {
+    if (image.disks().stream().allMatch(disk -> disk.size() == 0)
+        && !ImagePermissions.isServiceImage(request.name())) {
+      throw new LibraryException("the disk is empty; a version needs a disk of at least one byte");
+    }
     for (ByteSource disk : image.disks()) {
       if (disk.size() > BlockMap.MAX_DISK_BYTES) {
         throw new LibraryException(

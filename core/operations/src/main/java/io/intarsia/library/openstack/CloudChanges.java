@@ -20,6 +20,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.history.HistoryChanges;
+import io.intarsia.library.history.KnownUsers;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
@@ -30,6 +31,7 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
 
   /** Returns false if the ID is, or ever was, in use. */
   public boolean create(GlanceImage image) throws IOException {
+    workspaces.run(workspace -> KnownUsers.require(workspace, subjects(image)));
     return locked(cloud -> {
       boolean isFree = !cloud.start().isTaken(image.id());
       if (isFree) {
@@ -78,7 +81,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
       Attempt attempt =
           workspaces.call(workspace ->
               workspace.changeCloud(
-                  cloud -> attempt(cloud, find(workspace, cloud, id).image(), change)));
+                  cloud -> attempt(workspace, cloud, find(workspace, cloud, id).image(), change)));
       Image stored = attempt.stored();
       if (stored != null && !attempt.missing().isEmpty()) {
         asUser(workspace -> workspace.commit(null, _ -> accessRecord(stored, attempt.missing())));
@@ -102,9 +105,15 @@ public record CloudChanges(Workspaces workspaces, String user) {
   }
 
   private static Attempt attempt(
-      CloudCatalog cloud, GlanceImage before, IoFunction<GlanceImage, GlanceImage> change)
+      Workspace workspace,
+      CloudCatalog cloud,
+      GlanceImage before,
+      IoFunction<GlanceImage, GlanceImage> change)
       throws IOException {
     GlanceImage after = toStore(before, change.apply(before));
+    Set<String> added = subjects(after);
+    added.removeAll(subjects(before));
+    KnownUsers.require(workspace, added);
     CloudImage found = require(cloud.resolve(after), after.id());
     Image stored = found.stored();
     List<AccessGrant> missing = new ArrayList<>();
@@ -131,6 +140,13 @@ public record CloudChanges(Workspaces workspaces, String user) {
       }
     }
     return new Attempt(before, after, stored, found.version(), missing);
+  }
+
+  /** The owner and the members, as the library names them. */
+  private static Set<String> subjects(GlanceImage image) {
+    Set<String> subjects = new HashSet<>(Set.of(ProjectNames.user(image.text("owner"))));
+    image.members().keySet().forEach(member -> subjects.add(ProjectNames.user(member)));
+    return subjects;
   }
 
   /** All versions have one owner, so giving away a cleaned version would give away its original. */
@@ -190,7 +206,8 @@ public record CloudChanges(Workspaces workspaces, String user) {
   private void applyOwner(Image stored, GlanceImage image) throws IOException {
     String owner = ProjectNames.user(image.text("owner"));
     if (!owner.equals(stored.owner())) {
-      asUser(workspace -> new DetailChanges(workspace).setOwner(stored.name(), owner));
+      asUser(workspace ->
+          new DetailChanges(workspace).setOwner(stored.name(), owner, /* allowUnknown= */ true));
     }
   }
 

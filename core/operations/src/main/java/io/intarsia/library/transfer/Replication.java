@@ -142,7 +142,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
           name, grants(now.access(), wanted.access()), wanted.hasOnlyDefaultAccess());
     }
     if (!now.owner().equals(wanted.owner())) {
-      changes.setOwner(name, wanted.owner());
+      changes.setOwner(name, wanted.owner(), /* allowUnknown= */ true);
     }
     Instant chosen = wanted.chosenDefault();
     Long number =

@@ -22,7 +22,7 @@ public final class PlainJson {
   }
 
   /** Parses an object; throws {@link IllegalArgumentException} for any other text. */
-  static Map<String, @Nullable Object> parse(String text) {
+  public static Map<String, @Nullable Object> parse(String text) {
     try {
       return object(MAPPER.readValue(text, Object.class));
     } catch (JacksonException e) {
@@ -31,7 +31,7 @@ public final class PlainJson {
   }
 
   @SuppressWarnings("unchecked") // JSON keys are strings
-  static Map<String, @Nullable Object> object(@Nullable Object value) {
+  public static Map<String, @Nullable Object> object(@Nullable Object value) {
     if (value instanceof Map<?, ?> map) {
       return (Map<String, @Nullable Object>) map;
     }
@@ -44,7 +44,7 @@ public final class PlainJson {
   }
 
   /** Empty for anything but an array. */
-  static List<String> texts(@Nullable Object value) {
+  public static List<String> texts(@Nullable Object value) {
     return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
   }
 

@@ -42,7 +42,13 @@ public final class DetailChanges {
     this.permissions = workspace.permissions();
   }
 
-  public void changeAccess(String name, List<AccessGrant> grants) throws IOException {
+  public void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown)
+      throws IOException {
+    if (!allowUnknown) {
+      requireKnown(
+          name,
+          grants.stream().filter(each -> each.right() != null).map(AccessGrant::subject).toList());
+    }
     copyAccess(name, grants, false);
   }
 
@@ -76,10 +82,13 @@ public final class DetailChanges {
         });
   }
 
-  public void setOwner(String name, String owner) throws IOException {
+  public void setOwner(String name, String owner, boolean allowUnknown) throws IOException {
     requireSubject(owner);
     if (owner.startsWith("@")) {
       throw new LibraryException("the owner of an image must be a user, not a group");
+    }
+    if (!allowUnknown) {
+      requireKnown(name, List.of(owner));
     }
     commit(name, AccessRight.ADMIN, image -> new CatalogChange.OwnerChanged(image.id(), owner));
   }
@@ -132,6 +141,15 @@ public final class DetailChanges {
           permissions.requireUnlocking(image);
           return new CatalogChange.ImageLocked(image.id(), false, null);
         });
+  }
+
+  /** Checks the permission first, so that nobody else learns which names exist. */
+  private void requireKnown(String name, List<String> subjects) throws IOException {
+    for (String subject : subjects) {
+      requireSubject(subject);
+    }
+    new HistoryChanges(workspace).requireModifiable(workspace.catalog(), name, AccessRight.ADMIN);
+    KnownUsers.require(workspace, subjects);
   }
 
   private static void requireSubject(String subject) throws LibraryException {

@@ -62,8 +62,8 @@ class NotifyCommandTest {
           .contains("the SMTP user needs a password", "value=\"smtp://me@127.0.0.1:12\"")
           .doesNotContain("--smtp");
       assertThat(root.post("/notifications", mail + "&webhook=ftp://127.0.0.1/hunter2"))
-          .contains("invalid URL")
-          .doesNotContain("hunter2");
+          .contains("invalid URL", "value=\"ftp://127.0.0.1/hunter2\"")
+          .containsOnlyOnce("hunter2");
       assertThat(notifications.settings()).isEqualTo(saved);
       String fields = "to=a@example.org&smtp=127.0.0.1&user=me@example.org&port=465";
       assertThat(root.post("/notifications", fields + "&webhook=http://127.0.0.1:1/new"))

@@ -781,7 +781,17 @@ class OperationRightsTest {
         "Library.changeAccess(String,List)",
         user ->
             user.library.changeAccess(
-                "secret", List.of(new AccessGrant("somebody", AccessRight.READ))));
+                "secret", List.of(new AccessGrant("owner.test", AccessRight.READ))));
+    addRule(
+        OWNER,
+        "Library.changeAccess(String,List,boolean)",
+        user ->
+            user.library.changeAccess(
+                "secret", List.of(new AccessGrant("somebody", AccessRight.READ)), true));
+    addRule(
+        OWNER,
+        "Library.setOwner(String,String,boolean)",
+        user -> user.library.setOwner("secret", "owner.test", true));
     addRule(
         OWNER,
         "Library.setOwner(String,String)",
@@ -1392,7 +1402,14 @@ class OperationRightsTest {
     remote.checkIn(request(newFile(), "given"), NO_PROGRESS);
     String store = "--store=unix:" + home.resolve("socket");
     String[] transferOwnership = {
-      store, "access", "given", "--grant", "@domain users:read", "--owner", "stranger.test"
+      store,
+      "access",
+      "given",
+      "--grant",
+      "@domain users:read",
+      "--owner",
+      "stranger.test",
+      "--force"
     };
     assertThat(Run.good(home, transferOwnership).text())
         .containsSubsequence("stranger.test", "owner", "@domain users", "read");
