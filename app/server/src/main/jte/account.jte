@@ -17,7 +17,7 @@
 <div class="notice" role="status">
 @if(made.token().rights() == TokenRights.FEED)
 <p>Add this URL to your feed reader. It will not be shown again.</p>
-<p><code class="secret">${PageUrl.of("feed").with("token", made.secret()).toString()}</code></p>
+<p><code class="secret">${frame.absolute(PageUrl.of("feed").with("token", made.secret()))}</code></p>
 @else
 <p>Copy your new token now. It will not be shown again.</p>
 <p><code class="secret">${made.secret()}</code></p>

@@ -3,7 +3,8 @@
 @import io.intarsia.server.page.Paginated
 @param Frame frame
 @param Paginated<Alert> alerts
+@param io.intarsia.server.page.NextSteps steps
 @template.layout(frame = frame, content = @`
-@template.alert-list(frame = frame, alerts = alerts.items())
+@template.alert-list(frame = frame, alerts = alerts.items(), steps = steps)
 @template.pager(part = alerts)
 `)

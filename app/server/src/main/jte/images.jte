@@ -11,7 +11,7 @@
 @param java.util.Set<String> vms
 @param java.util.Map<String, io.intarsia.server.page.ImageOrigin> origins
 @param io.intarsia.server.page.ImageMarks marks
-@param java.util.List<io.intarsia.server.page.MarkFilter.Count> counts
+@param java.util.List<io.intarsia.library.overview.ImageCondition.Count> counts
 !{String label = query.label();}
 @template.layout(frame = frame, heading = @`
 <div class="title">

@@ -1,11 +1,11 @@
 @import io.intarsia.library.history.OutdatedImage
-@import io.intarsia.server.alert.OutdatedText
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.OutdatedPage
 @import io.intarsia.server.page.Paginated
 @param Frame frame
 @param Paginated<OutdatedImage> outdated
+@param io.intarsia.server.page.NextSteps steps
 @template.layout(frame = frame, content = @`
 @if(outdated.total() == 0)
 <p>None of your images is derived from an outdated version.</p>
@@ -18,7 +18,7 @@
 <td class="name"><a href="${PageUrl.of("images", each.image()).toString()}">${each.image()}</a></td>
 <td class="name" data-label="derived from">${each.base()}@if(each.withdrawn() != null) (${each.withdrawn()} was withdrawn)@endif</td>
 <td class="name" data-label="default">${each.newest()} <a class="nowrap" href="${OutdatedPage.changes(each).toString()}">${each.hasHiddenParent() ? "Through an image that you cannot read" : each.waitsFor() == null ? "Changes" : "Must be updated first"}</a></td>
-<td class="name wide"><code>${frame.invocation().complete(OutdatedText.command(each))}</code></td>
+<td class="name wide">@template.next-steps(frame = frame, steps = steps.ofOutdated(each.image()))</td>
 </tr>
 @endfor
 </tbody>

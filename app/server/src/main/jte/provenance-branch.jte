@@ -1,6 +1,7 @@
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.ProvenancePage
 @import io.intarsia.server.page.Shown
+@param io.intarsia.server.page.ImageHeader head
 @param java.util.List<ProvenancePage.Item> items
 @for(ProvenancePage.Item item : items)
 !{var version = item.row().version(); PageUrl page = item.isDefault() ? PageUrl.of("images", version.image()) : PageUrl.of("images", version.image(), version.version());}
@@ -16,9 +17,9 @@
 </div>
 @if(!item.branches().isEmpty() || !item.row().folded().isEmpty())
 <ul>
-@for(var branch : item.branches())@template.provenance-branch(items = branch)@endfor
+@for(var branch : item.branches())@template.provenance-branch(head = head, items = branch)@endfor
 @if(!item.row().folded().isEmpty())
-<li class="branch folded"><div>@if(!version.isVisible() || version.removed())${item.row().folded()}@else<a href="${PageUrl.of("images", version.image()).path(item.row().foldedImages() > 0 ? "derived" : "").toString()}">${item.row().folded()}</a>@endif</div></li>
+<li class="branch folded"><div><a href="${ProvenancePage.foldedAddress(head, item.row()).toString()}">${item.row().folded()}</a></div></li>
 @endif
 </ul>
 @endif

@@ -9,10 +9,11 @@
 @param List<AlertGroup> groups
 @param List<String> failures
 @param boolean mayNotify
+@param io.intarsia.server.page.NextSteps steps
 @param io.intarsia.server.start.Dashboard dashboard = null
 @param java.util.List<io.intarsia.server.start.RunProgress> running = List.of()
 @param String problem = null
-@param List<io.intarsia.server.page.MarkFilter.Count> counts = List.of()
+@param List<io.intarsia.library.overview.ImageCondition.Count> counts = List.of()
 @param boolean hasCloud = false
 @template.layout(frame = frame, heading = @`
 <div class="title">
@@ -28,7 +29,7 @@
 @for(AlertGroup group : groups)
 <section class="${group.kind().isUrgent() ? "attention urgent" : "attention"}">
 <h2>${group.headline()}</h2>
-@template.alert-list(frame = frame, alerts = group.first())
+@template.alert-list(frame = frame, alerts = group.first(), steps = steps)
 @if(group.first().size() < group.all().size())
 <p><a href="${group.address().toString()}">${Shown.count(group.all().size() - group.first().size())} more</a></p>
 @endif

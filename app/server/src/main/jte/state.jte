@@ -10,13 +10,7 @@
 <dt><span class="${mark.cssClass()}">${Shown.name(mark.text())}</span></dt>
 <dd>${Shown.name(mark.detail())}
 @if(mark.by() != null)<span class="muted">Recorded by ${Shown.name(mark.by().name())}, <time class="nowrap" datetime="${mark.by().at().toString()}">${Shown.time(mark.by().at().toString())}</time>.</span>@endif
-@for(Mark.Step step : mark.steps())
-@if(step instanceof Mark.Command command)
-<div class="step"><span class="muted">${command.purpose()}:</span> <code class="command">@template.command(text = frame.invocation().complete(command.command()))</code></div>
-@elseif(step instanceof Mark.Link link)
-<a href="${link.url()}">${link.text()}</a>
-@endif
-@endfor
+@template.next-steps(frame = frame, steps = mark.steps())
 </dd>
 </div>
 @endfor

@@ -14,6 +14,7 @@
 @param InstalledSoftware software
 @param VersionDownloads downloads
 @param String before
+@param List<io.intarsia.server.page.Mark> marks
 @param io.intarsia.server.page.RestoreSection restore
 @param List<Unexamined> unexamined
 !{String reference = details.summary().image() + "@" + details.summary().version();}
@@ -31,7 +32,7 @@
 @if(details.summary().message() != null)
 <p class="user-text">${details.summary().message()}</p>
 @endif
-@template.state(frame = frame, marks = io.intarsia.server.page.ImageMarks.ofVersion(details.summary()))
+@template.state(frame = frame, marks = marks)
 <div class="bar">
 <a class="button quiet" href="${head.of("files").toString()}">Browse files</a>
 @if(head.mayClone())
@@ -44,8 +45,8 @@
 @if(head.mayWrite() && step != null && step.inputs() != null)
 <a class="button quiet" href="${PageUrl.of("attempts", head.image().name(), step.inputs().attempt()).toString()}">Patch log</a>
 @endif
-@if(head.mayWrite() && !details.summary().isDefault())
-<form method="post" action="${head.of("default").toString()}"><button class="quiet">Set as default</button></form>
+@if(head.mayWrite() && (!details.summary().isDefault() || details.summary().status().state().wasNeverReleased()))
+<a class="button quiet" href="${head.of("default").toString()}">Set as default…</a>
 @endif
 @if(head.mayAdminister())
 <form method="post" action="${head.of(details.summary().isProtected() ? "unprotect" : "protect").toString()}"><button class="quiet" title="A protected version is exempt from retention and cannot be removed">${details.summary().isProtected() ? "Unprotect" : "Protect"}</button></form>

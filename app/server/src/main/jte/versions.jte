@@ -9,13 +9,14 @@
 @param Frame frame
 @param ImageHeader head
 @param Paginated<VersionSummary> versions
-@param java.util.List<io.intarsia.server.page.Mark> marks
+@param ImageMarks marks
+@param java.util.List<VersionSummary> all
 @param java.util.Map<Integer, io.intarsia.server.page.VersionChanges> changes
 @param VersionDownloads downloads
 @param io.intarsia.server.page.ImageOrigin origin
 @param io.intarsia.library.status.ImageOptions options
 @template.image(frame = frame, head = head, content = @`
-@template.state(frame = frame, marks = marks)
+@template.state(frame = frame, marks = marks.ofImage(head.image().name()))
 <section class="panel" id="refresh">
 <h2>@if(origin == null)Run@else Run and refresh@endif</h2>
 @template.run-command(frame = frame, image = head.image().name())
@@ -36,7 +37,7 @@
 @if(version.isProtected()) <span class="badge strong">protected</span>@endif
 @if(version.lost() > 0) <span class="badge problem">damaged</span>@endif
 </th>
-<td class="marks wide">@template.marks(marks = ImageMarks.ofVersion(version), page = PageUrl.of("images", version.image(), version.version()))</td>
+<td class="marks wide">@template.marks(marks = marks.ofVersion(version, all), page = PageUrl.of("images", version.image(), version.version()))</td>
 !{var change = changes.get(version.version());}
 <td class="name wide">@if(change != null)<div><a href="${change.address().toString()}">${change.packages().isEmpty() ? "Changes" : change.packages()} since ${change.since().toString()}</a></div>@endif@if(version.message() != null)${Shown.start(version.message())}@endif</td>
 <td class="nowrap"><time datetime="${version.created()}">${Shown.time(version.created())}</time></td>
@@ -49,5 +50,5 @@
 </tbody>
 </table>
 @template.pager(part = versions)
-<p><a href="${PageUrl.of("removed").with("image", head.image().name()).toString()}">Removed versions</a></p>
+<p><a href="${PageUrl.of("removed").with("image", head.image().name()).toString()}">Removed versions</a>@if(head.mayWrite()) · <a href="${PageUrl.of("attempts", head.image().name()).toString()}">Attempts to patch it</a>@endif</p>
 `)

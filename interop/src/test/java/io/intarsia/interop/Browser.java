@@ -97,6 +97,14 @@ public final class Browser implements AutoCloseable {
         .click();
   }
 
+  /** Selects the option with this value in the named list. */
+  public void choose(String name, String value) {
+    driver
+        .findElement(By.name(name))
+        .findElement(By.cssSelector("[value='" + value + "']"))
+        .click();
+  }
+
   /** Presses keys wherever the focus is. */
   public void press(CharSequence... keys) {
     driver.switchTo().activeElement().sendKeys(keys);

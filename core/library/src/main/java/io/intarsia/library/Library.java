@@ -318,7 +318,10 @@ public interface Library extends AutoCloseable {
   /** Lists the images whose parent image has a newer default version, sorted by name. */
   List<OutdatedImage> outdated() throws IOException;
 
-  /** Pins the default version, to which the bare image name refers. */
+  /**
+   * Pins the default version, to which the bare image name refers. Undoing a rollback instead ends
+   * the pin that the rollback has set.
+   */
   void setDefault(String name, int version) throws IOException;
 
   /** Unpins the default version, so that the bare name refers to the newest version again. */

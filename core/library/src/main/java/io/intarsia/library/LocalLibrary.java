@@ -46,6 +46,7 @@ import io.intarsia.library.extract.SentTree;
 import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ChangeLog;
+import io.intarsia.library.history.DefaultChanges;
 import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.history.ImageSummary;
@@ -668,12 +669,17 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public void setDefault(String name, int version) throws IOException {
-    workspaces.run(workspace -> new HistoryChanges(workspace).setDefault(name, version));
+    defaults().set(new ImageReference(name, version));
   }
 
   @Override
   public void unsetDefault(String name) throws IOException {
-    workspaces.run(workspace -> new HistoryChanges(workspace).unsetDefault(name));
+    defaults().followNewest(name);
+  }
+
+  @Override
+  public DefaultChanges defaults() {
+    return new DefaultChanges(workspaces);
   }
 
   @Override

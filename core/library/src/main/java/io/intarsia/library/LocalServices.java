@@ -8,6 +8,7 @@ import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.directory.ServiceImages;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.DefaultChanges;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.openstack.CloudImages;
@@ -108,6 +109,8 @@ public interface LocalServices extends LibraryServices {
 
   /** The hosts, nodes and servers that share the store. */
   StoreHosts hosts();
+
+  DefaultChanges defaults();
 
   /** The stored results of scans. */
   StoredFindings findings();

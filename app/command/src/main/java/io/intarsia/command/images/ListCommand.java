@@ -97,6 +97,7 @@ public final class ListCommand extends LibraryCommand {
         .put("spaceEstimated", report.estimated())
         .put("created", image.created())
         .put("locked", image.locked())
+        .put("pinned", image.pinned())
         .array("damagedVersions", image.damagedVersions(), JsonOutput::add);
     ImageText.json(json, image.details());
     json.endObject();

@@ -74,6 +74,10 @@ public record Alert(
     }
   }
 
+  public Alert withCommand(String other) {
+    return new Alert(kind, cause, subject, text, page, other, host);
+  }
+
   /** A key that is unique among all alerts. */
   public String key() {
     return kind.word() + " " + cause;

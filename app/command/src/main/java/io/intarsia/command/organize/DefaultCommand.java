@@ -35,7 +35,8 @@ public final class DefaultCommand extends LibraryCommand {
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default, unless it was held back.",
-        "The chosen version is released, and newer releases are withdrawn. If it was rejected or withdrawn, or has failed a test, the command warns.");
+        "The chosen version is released, and newer releases are withdrawn. If it was rejected or withdrawn, or has failed a test, the command warns."
+            + " Undoing a rollback ends the pin that the rollback has set.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
@@ -106,16 +107,19 @@ public final class DefaultCommand extends LibraryCommand {
           "'patch' keeps the withdrawn package versions out until you give it --retry; any other update moves the pin");
     }
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
+    boolean isPinned = chosen != null && library.image(name).pinned();
     String outcome =
         chosen == null
             ? "unpinned: '%1$s' follows the newest version, now %1$s@%2$d"
-            : "pinned '%1$s' to %1$s@%2$d; to follow new versions, run 'intarsia default %1$s newest'";
+            : isPinned
+                ? "pinned '%1$s' to %1$s@%2$d; to follow new versions, run 'intarsia default %1$s newest'"
+                : "unpinned: '%1$s' is back at %1$s@%2$d, and follows new versions again";
     printReport(
         json ->
             json.object()
                 .put("image", name)
                 .put("defaultVersion", number)
-                .put("pinned", chosen != null)
+                .put("pinned", isPinned)
                 .endObject(),
         text -> text.line(outcome.formatted(name, number)));
     return ExitStatus.DONE;

@@ -31,23 +31,28 @@ public final class FamilyTree {
   /**
    * A version, with what is folded below it.
    *
-   * @param foldedImages the default versions among the folded ones
-   * @param foldedVersions the others
+   * @param foldedImages the number of default versions among the folded ones
    */
   public record Row(
       ProvenanceNode version,
       int depth,
       boolean beginsBranch,
-      int foldedImages,
-      int foldedVersions) {
+      List<ProvenanceNode> foldedNodes,
+      int foldedImages) {
+
+    /** The number of folded versions that are not defaults. */
+    public int foldedVersions() {
+      return foldedNodes.size() - foldedImages;
+    }
+
     /** Such as {@code 3 other images and 12 other versions}; empty if nothing is folded. */
     public String folded() {
       String images = Counts.text(foldedImages, "other image", "other images");
-      String versions = Counts.text(foldedVersions, "other version", "other versions");
+      String versions = Counts.text(foldedVersions(), "other version", "other versions");
       if (foldedImages == 0) {
-        return foldedVersions == 0 ? "" : versions;
+        return foldedVersions() == 0 ? "" : versions;
       }
-      return foldedVersions == 0 ? images : images + " and " + versions;
+      return foldedVersions() == 0 ? images : images + " and " + versions;
     }
   }
 
@@ -172,7 +177,11 @@ public final class FamilyTree {
       int images = (int) node.folded.stream().filter(this::isDefault).count();
       rows.add(
           new Row(
-              node.version, next.depth, next.beginsBranch, images, node.folded.size() - images));
+              node.version,
+              next.depth,
+              next.beginsBranch,
+              node.folded.stream().map(each -> each.version).toList(),
+              images));
       Node successor =
           node.shownBelow.stream()
               .filter(each -> each.isOf(node.version.image()))

@@ -74,6 +74,9 @@ public final class ImageText {
     if (image.locked()) {
       text.pair(width, "lock", locked(details));
     }
+    if (image.pinned()) {
+      text.pair(width, "pinned to", image.name() + "@" + image.defaultVersion());
+    }
   }
 
   /** Formats labels as space-separated {@code key=value} pairs. */

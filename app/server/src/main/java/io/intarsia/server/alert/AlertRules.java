@@ -276,6 +276,7 @@ public final class AlertRules {
 
   /** For the user's own images. The cause lasts until a run succeeds or the default changes. */
   static List<Alert> patches(Principal user, Overview overview) {
+    ImageRemedies remedies = new ImageRemedies(overview.statuses());
     List<Alert> alerts = new ArrayList<>();
     for (ImageStatus status : overview.statuses().values()) {
       ImageSummary image = status.image();
@@ -292,16 +293,26 @@ public final class AlertRules {
                     + problem
                     + ".",
                 List.of("images", image.name()),
-                "intarsia patch " + image.name()));
+                remedies.ofMissingUpdates(image.name()).getFirst().command()));
       }
     }
     return alerts;
   }
 
-  static List<Alert> findings(List<ScanFindings> all) {
-    return all.stream().filter(each -> !each.isAccepted()).map(AlertRules::of).toList();
+  static List<Alert> findings(List<ScanFindings> all, Overview overview) {
+    ImageRemedies remedies = new ImageRemedies(overview.statuses());
+    List<Alert> alerts = new ArrayList<>();
+    for (ScanFindings found : all) {
+      if (!found.isAccepted()) {
+        Alert alert = of(found);
+        List<ImageRemedies.Remedy> fixes = remedies.of(found);
+        alerts.add(fixes.isEmpty() ? alert : alert.withCommand(fixes.getFirst().command()));
+      }
+    }
+    return alerts;
   }
 
+  /** Its command lists the findings. */
   public static Alert of(ScanFindings found) {
     if (found.scanner().equals(ScanFindings.FEED_CHECK)) {
       return new Alert(
@@ -337,6 +348,7 @@ public final class AlertRules {
 
   /** The cause lasts however many versions the parent gains, but changes when a wait ends. */
   static List<Alert> outdated(List<OutdatedImage> images, Overview overview) {
+    ImageRemedies remedies = new ImageRemedies(overview.statuses());
     List<Alert> alerts = new ArrayList<>();
     for (OutdatedImage each : images) {
       String[] base = each.base().split("@", 2);
@@ -350,7 +362,7 @@ public final class AlertRules {
               each.image(),
               OutdatedText.problem(each),
               OutdatedText.page(each),
-              OutdatedText.command(each)));
+              remedies.ofOutdated(each.image()).getFirst().command()));
     }
     return alerts;
   }

@@ -87,7 +87,9 @@ public record HealthCheck(
           "The record of the timers of patch",
           () -> library.stoppedPatchTimers(now).stream().map(PatchAlerts::of).toList());
       results.check(
-          Kind.SCAN, "The list of findings", () -> AlertRules.findings(Threads.await(findings)));
+          Kind.SCAN,
+          "The list of findings",
+          () -> AlertRules.findings(Threads.await(findings), overview));
       results.add(Kind.OUTDATED, AlertRules.outdated(outdated(user, overview), overview));
       if (use != null) {
         results.add(Kind.DISK, space == null ? List.of() : AlertRules.disk(space));

@@ -51,8 +51,7 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
   }
 
   public Alert complete(Alert it) {
-    String command = complete(it.command(), it.host());
-    return new Alert(it.kind(), it.cause(), it.subject(), it.text(), it.page(), command, it.host());
+    return it.withCommand(complete(it.command(), it.host()));
   }
 
   /** Whether commands on a host use the store's directory; "" stands for the store's own host. */

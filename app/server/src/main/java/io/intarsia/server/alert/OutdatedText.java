@@ -32,19 +32,6 @@ public final class OutdatedText {
         + withdrawn;
   }
 
-  /** The next step. It never cuts the image off from its parent image. */
-  public static String command(OutdatedImage image) {
-    if (image.canRebase()) {
-      return "intarsia rebase " + image.image() + " --onto " + image.newest();
-    }
-    if (image.hasHiddenParent()) {
-      return "intarsia provenance " + image.image();
-    }
-    return image.waitsFor() == null
-        ? "intarsia versions " + image.image()
-        : "intarsia outdated " + image.waitsFor();
-  }
-
   /** The path segments of the page with details. */
   static List<String> page(OutdatedImage image) {
     if (image.hasHiddenParent()) {

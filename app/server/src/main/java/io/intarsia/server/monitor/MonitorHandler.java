@@ -43,6 +43,7 @@ public final class MonitorHandler extends Handler.Abstract {
     this.bucket = new BucketHealth(() -> LocalServices.of(library).hosts().probeBucket());
     this.registry = metrics.registry();
     StoreMetrics.register(registry, library);
+    registry.register(new ImageMetrics(library));
     registry.register(new BackupMetrics(library));
     registry.register(new NodeMetrics(library));
   }

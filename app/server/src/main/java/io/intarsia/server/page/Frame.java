@@ -22,6 +22,11 @@ public record Frame(
     boolean isCluster,
     Invocation invocation,
     Form form) {
+  /** The complete URL of a page, for use outside the browser. */
+  public String absolute(PageUrl page) {
+    return server + page.inside();
+  }
+
   /** Whether the user reached the server by an address that works only on its own host. */
   public boolean isLoopback() {
     return server.matches(

@@ -114,11 +114,6 @@ final class ImageActions {
     visit.redirect(PageUrl.of("images"));
   }
 
-  static void setDefault(Visit visit) throws IOException {
-    visit.library().setDefault(visit.part("image"), number(visit));
-    visit.redirect(PageUrl.of("images", visit.part("image")));
-  }
-
   /** Returns to the VM's page if the form names a VM, and otherwise to the version's. */
   static void protect(Visit visit, boolean isProtected) throws IOException {
     String image = visit.part("image");

@@ -3,7 +3,6 @@ package io.intarsia.server.page;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param base the version of another image that its default version is derived from, or null
  * @param version the version shown
- * @param derived how many versions of other images are derived from it
+ * @param derived how many other images are derived from it
  * @param tab the current tab
  */
 public record ImageHeader(
@@ -47,18 +46,7 @@ public record ImageHeader(
   /** The header for a version, or for the default version if it is 0. */
   static ImageHeader of(Visit visit, String tab, int version) throws IOException {
     ImageSummary image = visit.library().image(visit.part("image"));
-    return of(visit, tab, image, version, derived(visit, image.name()).size());
-  }
-
-  /** The versions of other images that are derived from an image. A base can have thousands. */
-  static List<VersionSummary> derived(Visit visit, String image) throws IOException {
-    return visit
-        .library()
-        .cached(List.of(DERIVED, image), () -> List.copyOf(visit.library().derived(image)));
-  }
-
-  static ImageHeader of(Visit visit, String tab, ImageSummary image, int version, int derived)
-      throws IOException {
+    int derived = DerivedImage.names(visit.library(), image.name()).size();
     int shown = version == 0 ? image.defaultVersion() : version;
     return new ImageHeader(image, visit.user(), base(visit, image), shown, derived, tab);
   }

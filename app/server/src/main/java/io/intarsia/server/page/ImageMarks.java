@@ -1,6 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
@@ -22,6 +23,7 @@ import io.intarsia.server.page.Mark.Link;
 import io.intarsia.server.page.Mark.Step;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,17 +70,18 @@ public record ImageMarks(
   public List<Mark> ofImage(String name) {
     ImageStatus image = statuses.get(name);
     if (image == null || image.isBackup()) {
-      return otherFindings(name, true).toList();
+      return Stream.concat(
+              otherFindings(name, true), Stream.ofNullable(image == null ? null : pin(image)))
+          .toList();
     }
-    VersionMarks current =
-        new VersionMarks(
-            new ImageReference(name, image.image().defaultVersion()), image.status(), true);
+    ImageReference reference = new ImageReference(name, image.image().defaultVersion());
+    VersionMarks current = new VersionMarks(reference, image.status(), true);
     ScanFindings advisories =
         findings(name).filter(ImageMarks::isOfAdvisories).findAny().orElse(null);
     // Earlier releases recorded a scan's findings, but not its counts.
     boolean lacksCounts = advisories != null && image.status().scan() == null;
     List<@Nullable Mark> marks = new ArrayList<>();
-    marks.add(current.release(""));
+    marks.add(current.release("", List.of(details(reference))));
     marks.add(newer(image));
     marks.add(patchProblem(image));
     marks.add(outdated(image));
@@ -86,56 +89,127 @@ public record ImageMarks(
         lacksCounts
             ? null
             : current.scan(
-                advisories == null ? List.of() : advisories.examples(), canPatch(image)));
+                advisories == null ? List.of() : advisories.examples(),
+                steps().ofMissingUpdates(name)));
     marks.addAll(otherFindings(name, lacksCounts).toList());
     marks.add(current.boot());
+    marks.add(pin(image));
     marks.add(offer(name));
-    return marks.stream().filter(Objects::nonNull).toList();
+    return withoutRepeatedCommands(marks.stream().filter(Objects::nonNull).toList());
   }
 
-  /** The marks of one version, without those that concern the whole image. */
-  public static List<Mark> ofVersion(VersionSummary version) {
-    return BackupDescription.isBackup(version.message())
-        ? List.of()
-        : new VersionMarks(version.reference(), version.status(), version.isDefault()).all();
+  /** One cause can give an image several marks. Its remedy stands beside the first. */
+  private static List<Mark> withoutRepeatedCommands(List<Mark> marks) {
+    Set<Step> shown = new HashSet<>();
+    List<Mark> result = new ArrayList<>();
+    for (Mark mark : marks) {
+      result.add(
+          mark.withSteps(mark.steps().stream().filter(step -> !shown.contains(step)).toList()));
+      shown.addAll(mark.steps());
+    }
+    return result;
+  }
+
+  /**
+   * The marks of one version, without those that concern the whole image.
+   *
+   * @param versions those of its image
+   */
+  public List<Mark> ofVersion(VersionSummary version, List<VersionSummary> versions) {
+    if (BackupDescription.isBackup(version.message())) {
+      return List.of();
+    }
+    VersionMarks marks =
+        new VersionMarks(version.reference(), version.status(), version.isDefault());
+    VersionSummary result = madeFrom(version, versions);
+    Mark state =
+        result == null ? marks.release("", stepsToRelease(version)) : marks.intermediate(result);
+    List<Step> fixes =
+        version.isDefault() && statuses.containsKey(version.image())
+            ? steps().ofMissingUpdates(version.image())
+            : List.of();
+    return Stream.concat(
+            Stream.ofNullable(state), Stream.of(marks.scan(List.of(), fixes), marks.boot()))
+        .toList();
+  }
+
+  /** What {@code patch} has made of one of its own candidates; null for any other version. */
+  private static @Nullable VersionSummary madeFrom(
+      VersionSummary version, List<VersionSummary> versions) {
+    if (version.status().state() != ReleaseState.CANDIDATE
+        || version.status().patchStep() == null) {
+      return null;
+    }
+    String name = version.reference().toString();
+    return versions.reversed().stream()
+        .filter(each -> each.status().patchStep() != null && name.equals(each.derivedFrom()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** The marks of an image's newest version, if that is not the default. */
   List<Mark> ofNewer(String name, int number) {
     ImageStatus image = statuses.get(name);
-    VersionMarks newer = image == null || image.isBackup() ? null : newerVersion(image);
-    return newer != null && Objects.equals(newer.version().version(), number)
-        ? newer.all()
-        : List.of();
+    VersionSummary newer = image == null ? null : image.newer();
+    return newer != null && newer.version() == number ? ofVersion(newer, List.of()) : List.of();
   }
 
-  private static @Nullable VersionMarks newerVersion(ImageStatus image) {
-    VersionStatus.Entry newer = image.newer();
-    return newer == null
-        ? null
-        : new VersionMarks(
-            new ImageReference(image.image().name(), (int) newer.id().number()),
-            newer.status(),
-            false);
-  }
-
-  private static @Nullable Mark newer(ImageStatus image) {
-    VersionMarks newer = newerVersion(image);
-    Mark mark = newer == null ? null : newer.release("update ");
-    if (newer == null || mark == null) {
+  private @Nullable Mark newer(ImageStatus image) {
+    VersionSummary newer = image.newer();
+    if (newer == null) {
       return null;
     }
+    List<Step> steps = new ArrayList<>(stepsToRelease(newer));
+    steps.add(details(newer.reference()));
+    return new VersionMarks(newer.reference(), newer.status(), false).release("update ", steps);
+  }
+
+  /** A version that a later one has superseded needs no command. */
+  private List<Step> stepsToRelease(VersionSummary version) {
+    ImageStatus image = statuses.get(version.image());
+    VersionSummary newer = image == null ? null : image.newer();
+    VersionStatus status = version.status();
     List<Step> steps = new ArrayList<>();
-    OutdatedImage outdated = image.outdated();
-    if (newer.status().conflicts() != null && outdated != null && outdated.canRebase()) {
-      String rebase = OutdatedText.command(outdated) + " --test-boot";
-      steps.add(new Command("To keep this image's files", rebase + " --ours"));
-      steps.add(new Command("To take those of its base", rebase + " --theirs"));
+    boolean isNewest = newer != null && newer.version() == version.version();
+    if (isNewest || version.isDefault()) {
+      String release = "intarsia default " + version.reference();
+      if (status.state() == ReleaseState.WITHDRAWN) {
+        steps.add(new Command("To undo the rollback", release));
+      } else if (status.state() == ReleaseState.CANDIDATE && status.conflicts() == null) {
+        steps.add(new Command("To release it", release));
+      } else if (isNewest && (status.patchStep() != null || status.conflicts() != null)) {
+        steps.addAll(steps().ofMissingUpdates(version.image()));
+      }
     }
-    steps.addAll(mark.steps());
-    steps.add(
-        new Link("Details of " + newer.version(), PageUrl.version(newer.version().toString())));
-    return new Mark(mark.anchor(), mark.level(), mark.text(), mark.detail(), mark.by(), steps);
+    steps.addAll(NextSteps.evidence(version));
+    return steps;
+  }
+
+  private static Link details(ImageReference version) {
+    return new Link("Details of " + version, PageUrl.version(version.toString()));
+  }
+
+  private NextSteps steps() {
+    return new NextSteps(statuses);
+  }
+
+  private @Nullable Mark pin(ImageStatus status) {
+    ImageSummary image = status.image();
+    if (!image.pinned()) {
+      return null;
+    }
+    boolean mayEnd =
+        status.status().state() == ReleaseState.RELEASED
+            && permissions.has(AccessRight.WRITE, image.name(), image.owner(), image.details());
+    String address = PageUrl.of("images", image.name(), image.defaultVersion(), "unpin").toString();
+    return new Mark(
+        "pin",
+        Level.NOTE,
+        "pinned",
+        "%1$s is pinned to %1$s@%2$d, so new versions are held back, except those that patch releases. Without the pin, the next new version becomes the default."
+            .formatted(image.name(), image.defaultVersion()),
+        null,
+        mayEnd ? List.of(new Mark.Button("End the pin", address)) : List.of());
   }
 
   /** The text can be any error message, which may name images that other users cannot read. */
@@ -153,16 +227,10 @@ public record ImageMarks(
         user.administrator()
             || user.name().equals(summary.owner())
             || (by != null && by.name().equals(user.name()));
-    String patch = "intarsia patch " + summary.name();
-    List<Step> steps = new ArrayList<>();
-    if (image.newerStatus().state() == ReleaseState.WITHDRAWN) {
-      steps.add(new Command("To look for a newer update", patch));
-      steps.add(new Command("To install the withdrawn update again", patch + " --retry"));
-    } else {
-      steps.add(new Command("To try again", patch));
-    }
-    if (seesText) {
-      steps.add(new Link("Attempts and their logs", PageUrl.of("attempts", summary.name())));
+    List<Step> steps = new ArrayList<>(steps().ofMissingUpdates(summary.name()));
+    steps.addAll(NextSteps.log(image));
+    if (!problem.isFailure()) {
+      steps.add(Link.manual("Incomplete runs", "reference/releases.md", "incomplete-runs"));
     }
     return new Mark(
         "patch",
@@ -181,29 +249,12 @@ public record ImageMarks(
     return problem.text().contains(image.newerStatus().reason());
   }
 
-  /**
-   * It skips an image without a release, a rejected or withdrawn update, and the child of an
-   * outdated parent.
-   */
-  private static boolean canPatch(ImageStatus image) {
-    OutdatedImage outdated = image.outdated();
-    return image.status().state() == ReleaseState.RELEASED
-        && image.newerStatus().state() != ReleaseState.REJECTED
-        && image.newerStatus().state() != ReleaseState.WITHDRAWN
-        && (outdated == null || outdated.canRebase());
-  }
-
-  private static @Nullable Mark outdated(ImageStatus image) {
+  private @Nullable Mark outdated(ImageStatus image) {
     OutdatedImage outdated = image.outdated();
     if (outdated == null) {
       return null;
     }
-    List<Step> steps = new ArrayList<>();
-    if (!outdated.canRebase()) {
-      steps.add(new Command("To see why", OutdatedText.command(outdated)));
-    } else if (canPatch(image)) {
-      steps.add(new Command("To update it", "intarsia patch " + outdated.image()));
-    }
+    List<Step> steps = new ArrayList<>(steps().ofOutdated(outdated.image()));
     if (!outdated.hasHiddenParent()) {
       String text =
           outdated.waitsFor() == null ? "Changes in its base" : "State of " + outdated.waitsFor();

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.overview.ImageCondition;
 import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceReport;
@@ -59,12 +60,12 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
 
   private static List<ImageStatus> mostUrgentFirst(List<ImageStatus> images, String sort) {
     Comparator<ImageStatus> order =
-        comparing(MarkFilter.NOT_PATCHED::selects)
-            .thenComparing(MarkFilter.REJECTED::selects)
-            .thenComparingInt(each -> MarkFilter.fixable(each).critical())
-            .thenComparingInt(each -> MarkFilter.fixable(each).high())
-            .thenComparingInt(each -> MarkFilter.fixable(each).total())
-            .thenComparing(MarkFilter.OUTDATED::selects);
+        comparing(ImageCondition.NOT_PATCHED::selects)
+            .thenComparing(ImageCondition.REJECTED::selects)
+            .thenComparingInt(each -> each.fixable().critical())
+            .thenComparingInt(each -> each.fixable().high())
+            .thenComparingInt(each -> each.fixable().total())
+            .thenComparing(ImageCondition.OUTDATED::selects);
     return images.stream().sorted(sort.startsWith("-") ? order : order.reversed()).toList();
   }
 

@@ -3,6 +3,7 @@ package io.intarsia.server.page;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.overview.ImageCondition;
 import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.space.SpaceReport;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
  * {@code ?sort=KEY}, or in reverse by -KEY.
  */
 public final class ImagesPage {
+  /** The one value of {@code ?mark} without a count, which would read a file for each image. */
+  public static final String CLOUD = "cloud";
+
   private static final int PAGE_SIZE = 100;
 
   private ImagesPage() {}
@@ -77,10 +81,12 @@ public final class ImagesPage {
   }
 
   /** How many images have each mark, among those with a label, or among all if that is empty. */
-  public static List<MarkFilter.Count> counts(Visit visit, String label) throws IOException {
+  public static List<ImageCondition.Count> counts(Visit visit, String label) throws IOException {
     return visit
         .library()
-        .cached(List.of(MarkFilter.class, label), () -> MarkFilter.counts(labeled(visit, label)));
+        .cached(
+            List.of(ImageCondition.class, label),
+            () -> ImageCondition.counts(labeled(visit, label)));
   }
 
   private static List<ImageStatus> marked(Visit visit, List<ImageStatus> images, String mark)
@@ -88,13 +94,13 @@ public final class ImagesPage {
     if (mark.isEmpty()) {
       return images;
     }
-    if (mark.equals(MarkFilter.CLOUD)) {
+    if (mark.equals(CLOUD)) {
       List<String> names = images.stream().map(each -> each.image().name()).toList();
       Set<String> offered = visit.library().cloudOffers(names).byImage().keySet();
       return images.stream().filter(each -> offered.contains(each.image().name())).toList();
     }
-    MarkFilter filter =
-        Arrays.stream(MarkFilter.values())
+    ImageCondition filter =
+        Arrays.stream(ImageCondition.values())
             .filter(each -> each.key().equals(mark))
             .findAny()
             .orElseThrow(() -> new MalformedMessageException("there is no mark '" + mark + "'"));

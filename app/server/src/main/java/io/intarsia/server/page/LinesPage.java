@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.patch.FilePatch;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
@@ -22,7 +21,13 @@ final class LinesPage {
     String part = visit.query("part");
     String path = "/" + visit.part("path");
     String named = (part == null ? "" : part + ":") + path;
-    requireFiles(visit, sides, part == null ? "" : part, NameBytes.encode(path));
+    if (!areFiles(visit, sides, part == null ? "" : part, NameBytes.encode(path))) {
+      visit.show(
+          named,
+          "compare-sides.jte",
+          Map.of("sides", sides, "path", path, "part", part == null ? "" : part));
+      return;
+    }
     List<FilePatch> patches = new ArrayList<>();
     visit
         .library()
@@ -49,16 +54,13 @@ final class LinesPage {
             lines.size() == MAX_LINES));
   }
 
-  /** Rejects directories, which would be compared recursively. */
-  private static void requireFiles(Visit visit, VersionPair sides, String part, byte[] path)
+  /** Directories would be compared recursively. */
+  private static boolean areFiles(Visit visit, VersionPair sides, String part, byte[] path)
       throws IOException {
     try (OpenTrees trees = visit.library().openTrees()) {
       FoundFile before = new FoundFiles(trees, sides.a()).find(part, path);
       FoundFile after = new FoundFiles(trees, sides.b()).find(part, path);
-      if (before == null || after == null || !before.isFile() || !after.isFile()) {
-        throw new LibraryException(
-            "'" + NameBytes.decode(path) + "' must be a regular file in both versions");
-      }
+      return before != null && after != null && before.isFile() && after.isFile();
     }
   }
 }

@@ -38,6 +38,9 @@ public record Mark(
    */
   public record Command(String purpose, String command) implements Step {}
 
+  /** A button that posts an empty form. */
+  public record Button(String text, String url) implements Step {}
+
   public record Link(String text, String url) implements Step {
     Link(String text, PageUrl url) {
       this(text, url.toString());
@@ -46,6 +49,10 @@ public record Mark(
     static Link manual(String text, String page, String section) {
       return new Link(text, PageUrl.of("manual", "docs").path(page) + "#" + section);
     }
+  }
+
+  Mark withSteps(List<Step> others) {
+    return new Mark(anchor, level, text, detail, by, others);
   }
 
   public String cssClass() {

@@ -1,33 +1,38 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.overview.Overview;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.rights.Principal;
 import io.intarsia.server.alert.HealthCheck;
+import io.intarsia.server.alert.ImageRemedies;
 import io.intarsia.server.alert.OutdatedText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
-/** The user's images whose parent has a newer version, as a page and as a feed. */
+/**
+ * The images that a user is responsible for and whose parent has a newer version, as a page and as
+ * a feed.
+ */
 public final class OutdatedPage {
   private static final int PAGE_SIZE = 100;
 
   private OutdatedPage() {}
 
   static void show(Visit visit) throws IOException {
-    List<OutdatedImage> all = HealthCheck.outdated(visit.user(), visit.library().overview());
+    Overview overview = visit.library().overview();
+    List<OutdatedImage> all = HealthCheck.outdated(visit.user(), overview);
     visit.show(
-        "Outdated images", "outdated.jte", Map.of("outdated", Paginated.of(visit, all, PAGE_SIZE)));
-  }
-
-  private static List<OutdatedImage> own(Visit visit) throws IOException {
-    Principal owner = new Principal(visit.user().name(), Set.of(), false);
-    return HealthCheck.outdated(owner, visit.library().overview());
+        "Outdated images",
+        "outdated.jte",
+        Map.of(
+            "outdated",
+            Paginated.of(visit, all, PAGE_SIZE),
+            "steps",
+            new NextSteps(overview.statuses())));
   }
 
   /**
@@ -44,14 +49,20 @@ public final class OutdatedPage {
 
   static void feed(Visit visit) throws IOException {
     AtomFeed feed = new AtomFeed("Outdated images of " + visit.user().name(), PageUrl.of("feed"));
-    for (OutdatedImage each : own(visit).stream().limit(PAGE_SIZE).toList()) {
+    Overview overview = visit.library().overview();
+    ImageRemedies remedies = new ImageRemedies(overview.statuses());
+    for (OutdatedImage each :
+        HealthCheck.outdated(visit.user(), overview).stream().limit(PAGE_SIZE).toList()) {
       feed.add(
           each.image() + "/" + each.base() + "/" + each.newest(),
           each.canRebase()
               ? each.image() + ": " + each.newest() + " is newer than its base " + each.base()
               : each.image() + " " + OutdatedText.problem(each),
           "Image %s %s Run '%s'."
-              .formatted(each.image(), OutdatedText.problem(each), OutdatedText.command(each)),
+              .formatted(
+                  each.image(),
+                  OutdatedText.problem(each),
+                  remedies.ofOutdated(each.image()).getFirst().command()),
           changes(each),
           visit.library().show(ImageReference.parse(each.newest())).summary().created());
     }

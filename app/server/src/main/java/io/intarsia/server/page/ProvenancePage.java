@@ -15,6 +15,8 @@ import java.util.Objects;
 
 /** The family tree of a version, with the marks of each image. */
 public final class ProvenancePage {
+  private static final int PAGE_SIZE = 100;
+
   private ProvenancePage() {}
 
   /**
@@ -31,14 +33,46 @@ public final class ProvenancePage {
     ImageReference requested = library.version(visit.version()).reference();
     List<FamilyTree.Row> rows =
         library.cached(List.of(FamilyTree.class, requested), () -> rows(library, requested));
-    ImageMarks marks =
-        ImageMarks.of(visit, rows.stream().map(row -> row.version().image()).distinct().toList());
     ImageHeader head =
         ImageHeader.of(visit, ImageHeader.FAMILY, Objects.requireNonNull(requested.version()));
+    String folded = visit.value("folded");
+    for (FamilyTree.Row row : folded.isEmpty() ? List.<FamilyTree.Row>of() : rows) {
+      if (row.foldedNodes().stream().anyMatch(each -> name(each).equals(folded))) {
+        showFolded(visit, head, row);
+        return;
+      }
+    }
+    ImageMarks marks =
+        ImageMarks.of(visit, rows.stream().map(row -> row.version().image()).distinct().toList());
     visit.show(
         "Family tree of " + requested,
         "provenance.jte",
         Map.of("head", head, "tree", branch(new ArrayDeque<>(rows), marks)));
+  }
+
+  /** The list of what is folded below a row. It is named after one of those versions. */
+  public static PageUrl foldedAddress(ImageHeader head, FamilyTree.Row row) {
+    return PageUrl.of("provenance", head.image().name(), head.version())
+        .with("folded", name(row.foldedNodes().getFirst()));
+  }
+
+  private static String name(ProvenanceNode version) {
+    return version.image() + "@" + version.version();
+  }
+
+  /** A list rather than a tree, because it can have thousands of versions and levels. */
+  private static void showFolded(Visit visit, ImageHeader head, FamilyTree.Row row)
+      throws IOException {
+    Paginated<ProvenanceNode> page = Paginated.of(visit, row.foldedNodes(), PAGE_SIZE);
+    ImageMarks marks =
+        ImageMarks.of(visit, page.items().stream().map(ProvenanceNode::image).distinct().toList());
+    List<Item> items =
+        page.items().stream()
+            .map(each -> item(new FamilyTree.Row(each, 0, false, List.of(), 0), marks))
+            .toList();
+    String title =
+        row.folded() + (row.version().isVisible() ? " derived from " + name(row.version()) : "");
+    visit.show(title, "provenance-folded.jte", Map.of("head", head, "page", page, "items", items));
   }
 
   private static List<FamilyTree.Row> rows(LocalServices library, ImageReference requested)

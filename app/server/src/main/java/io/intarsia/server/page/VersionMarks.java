@@ -4,6 +4,7 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Counts;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ShortList;
 import io.intarsia.server.page.Mark.Command;
@@ -20,57 +21,61 @@ import org.jspecify.annotations.Nullable;
 record VersionMarks(ImageReference version, VersionStatus status, boolean isDefault) {
   private static final int SEVERITIES_IN_A_MARK = 2;
 
-  List<Mark> all() {
-    return Stream.concat(Stream.ofNullable(release("")), Stream.of(scan(List.of(), false), boot()))
-        .toList();
-  }
-
   /**
    * Why the version is not released, or should not have been; null if nothing is wrong.
    *
    * @param subject the start of the mark's text
    */
-  @Nullable Mark release(String subject) {
+  @Nullable Mark release(String subject, List<Step> steps) {
     ReleaseState state = status.state();
     VersionStatus.Conflicts conflicts = status.conflicts();
     if (state == ReleaseState.RELEASED && conflicts == null) {
       return null;
     }
-    String anchor = "state-" + version.version();
+    List<Step> all = new ArrayList<>(steps);
     if (conflicts != null) {
-      String text = state == ReleaseState.REJECTED ? "rejected: conflicts" : "has conflicts";
+      all.add(Link.manual("Resolving conflicts", "guides/rebase.md", "conflicts"));
       return new Mark(
-          anchor,
+          anchor(),
           Level.PROBLEM,
-          subject + text,
-          "The rebase that made %s could not merge %s."
+          subject + (state == ReleaseState.REJECTED ? "rejected: conflicts" : "has conflicts"),
+          "The update that made %s could not merge %s."
               .formatted(version, ShortList.of(conflicts.paths(), conflicts.count())),
           conflicts.by(),
-          List.of(Link.manual("Resolving conflicts", "guides/rebase.md", "conflicts")));
+          all);
+    }
+    if (state == ReleaseState.REJECTED) {
+      all.addFirst(inspect());
+      all.add(Link.manual("Other options", "guides/patch.md", "when-an-update-is-rejected"));
+    } else if (state == ReleaseState.WITHDRAWN) {
+      all.add(Link.manual("Going back", "guides/patch.md", "going-back"));
     }
     String reason = status.reason().isEmpty() ? "." : ", because " + status.reason() + ".";
     return new Mark(
-        anchor,
+        anchor(),
         state == ReleaseState.REJECTED ? Level.PROBLEM : Level.NOTE,
         subject + (state == ReleaseState.CANDIDATE ? "held back" : state.word()),
         version
             + (state == ReleaseState.CANDIDATE ? " is a candidate" : " was " + state.word())
             + reason,
         status.decision() == null ? null : status.decision().by(),
-        switch (state) {
-          case REJECTED -> stepsAfterRejection();
-          case CANDIDATE -> List.of(new Command("To release it", "intarsia default " + version));
-          default -> List.of(Link.manual("Going back", "guides/patch.md", "going-back"));
-        });
+        all);
   }
 
-  private List<Step> stepsAfterRejection() {
-    List<Step> steps = new ArrayList<>(List.of(inspect()));
-    if (status.patchStep() != null) {
-      steps.add(new Command("To try again", "intarsia patch " + version.name() + " --retry"));
-    }
-    steps.add(Link.manual("Other options", "guides/patch.md", "when-an-update-is-rejected"));
-    return steps;
+  /** For a candidate from which {@code patch} went on to make another version. */
+  Mark intermediate(VersionSummary result) {
+    return new Mark(
+        anchor(),
+        Level.NOTE,
+        "intermediate",
+        "%s is only a step in the update to %s, and was not meant to be released."
+            .formatted(version, result.reference()),
+        null,
+        List.of(new Link("Details of " + result.reference(), VersionPair.page(result))));
+  }
+
+  private String anchor() {
+    return "state-" + version.version();
   }
 
   private Command inspect() {
@@ -79,9 +84,9 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
 
   /**
    * @param examples the most urgent findings
-   * @param canPatch whether {@code patch} would update this version now
+   * @param fixes the steps that install the fixes
    */
-  Mark scan(List<String> examples, boolean canPatch) {
+  Mark scan(List<String> examples, List<Step> fixes) {
     VersionStatus.Scan scan = status.scan();
     String command = "intarsia scan " + version;
     if (scan == null) {
@@ -97,14 +102,14 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
     VersionStatus.Fixable fixable = scan.fixable();
     if (fixable.total() > 0) {
       Step list = new Command("To list them", command + " --ignore-unfixed");
-      Step patch = new Command("To install the updates", "intarsia patch " + version.name());
+
       return new Mark(
           "scan",
           fixable.critical() + fixable.high() > 0 ? Level.PROBLEM : Level.WARNING,
           fixable.total() + " fixable: " + severities(fixable, SEVERITIES_IN_A_MARK),
           detail,
           scan.by(),
-          canPatch ? List.of(list, patch) : List.of(list));
+          Stream.concat(Stream.of(list), fixes.stream()).toList());
     }
     if (!scan.isComplete()) {
       Step step = new Command("To see what is missing", command);

@@ -27,7 +27,9 @@ final class VersionPage {
     values.put("restore", RestoreSection.of(visit, details));
     values.put("software", software(visit, version));
     values.put("unexamined", visit.library().coverage().ofVersion(visit.version()));
-    values.put("before", before(visit, version));
+    List<VersionSummary> versions = visit.library().versions(version.image());
+    values.put("before", before(version, versions));
+    values.put("marks", ImageMarks.of(visit, List.of()).ofVersion(version, versions));
     visit.show(version.image() + " " + version.version(), "version.jte", values);
   }
 
@@ -43,11 +45,11 @@ final class VersionPage {
   }
 
   /** The version to compare with: its parent, or else the previous version. */
-  private static @Nullable String before(Visit visit, VersionSummary version) throws IOException {
+  private static @Nullable String before(VersionSummary version, List<VersionSummary> versions) {
     if (version.derivedFrom() != null) {
       return version.derivedFrom();
     }
-    return visit.library().versions(version.image()).reversed().stream()
+    return versions.reversed().stream()
         .dropWhile(other -> other.version() != version.version())
         .skip(1)
         .findFirst()

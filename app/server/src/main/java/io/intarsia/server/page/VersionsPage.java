@@ -18,23 +18,13 @@ final class VersionsPage {
     Map<String, Object> values = new HashMap<>(Map.of("head", head));
     Paginated<VersionSummary> page = Paginated.of(visit, versions.reversed(), PAGE_SIZE);
     String name = head.image().name();
-    values.put("marks", ImageMarks.of(visit, List.of(name)).ofImage(name));
+    values.put("marks", ImageMarks.of(visit, List.of(name)));
+    values.put("all", versions);
     values.put("versions", page);
     values.put("options", visit.library().releases().options(name));
     values.put("changes", VersionChanges.of(visit, versions, page.items()));
     values.put("downloads", VersionDownloads.of(visit.library(), head));
     values.put("origin", ImageOrigin.of(visit.library(), head.image()));
     visit.show(head.image().name(), "versions.jte", values);
-  }
-
-  /** Versions of other images that are derived from it. */
-  static void derived(Visit visit) throws IOException {
-    var image = visit.library().image(visit.part("image"));
-    List<VersionSummary> versions = ImageHeader.derived(visit, image.name());
-    ImageHeader head = ImageHeader.of(visit, ImageHeader.DERIVED, image, 0, versions.size());
-    Paginated<VersionSummary> page = Paginated.of(visit, versions, PAGE_SIZE);
-    List<String> names = page.items().stream().map(VersionSummary::image).distinct().toList();
-    var values = Map.of("head", head, "versions", page, "marks", ImageMarks.of(visit, names));
-    visit.show("Images derived from " + head.image().name(), "derived.jte", values);
   }
 }

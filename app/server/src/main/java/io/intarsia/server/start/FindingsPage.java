@@ -4,6 +4,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.server.page.NextSteps;
 import io.intarsia.server.page.PageUrl;
 import io.intarsia.server.page.Paginated;
 import io.intarsia.server.page.Visit;
@@ -42,7 +43,15 @@ final class FindingsPage {
     visit.show(
         name.isEmpty() ? "Scan findings" : "Findings in " + name,
         "findings.jte",
-        Map.of("findings", shown, "writable", writable, "isAll", name.isEmpty()));
+        Map.of(
+            "findings",
+            shown,
+            "writable",
+            writable,
+            "isAll",
+            name.isEmpty(),
+            "steps",
+            new NextSteps(visit.library().overview().statuses())));
   }
 
   static void accept(Visit visit) throws IOException {

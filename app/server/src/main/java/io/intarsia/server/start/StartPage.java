@@ -4,6 +4,7 @@ import io.intarsia.library.history.LogEntry;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.alert.HealthCheck;
 import io.intarsia.server.page.ImagesPage;
+import io.intarsia.server.page.NextSteps;
 import io.intarsia.server.page.Paginated;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
@@ -28,13 +29,14 @@ final class StartPage {
       }
     }
     HealthCheck checkup = HealthCheck.of(visit.library(), visit.jobs(), Instant.now());
+    NextSteps steps = new NextSteps(visit.library().overview().statuses());
     List<AlertGroup> groups = AlertGroup.of(checkup.alerts());
     for (AlertGroup group : groups) {
       if (group.kind().word().equals(kind)) {
         visit.show(
             group.headline(),
             "alerts.jte",
-            Map.of("alerts", Paginated.of(visit, group.all(), PAGE_SIZE)));
+            Map.of("alerts", Paginated.of(visit, group.all(), PAGE_SIZE), "steps", steps));
         return;
       }
     }
@@ -44,7 +46,8 @@ final class StartPage {
             ? "Needs attention"
             : checkup.images() == 0 ? "Welcome" : "All is well";
     Map<String, Object> values =
-        new HashMap<>(Map.of("checkup", checkup, "groups", groups, "failures", failures));
+        new HashMap<>(
+            Map.of("checkup", checkup, "groups", groups, "failures", failures, "steps", steps));
     values.put("mayNotify", NotificationsPage.isFor(visit.user()));
     try {
       var nightly = visit.library().backups().latestRuns();

@@ -213,6 +213,10 @@ final class CloudSteps {
             : api(token, "PUT", image, "/default/" + version.number, NO_BODY);
     if (!isRefused(status, token, image)) {
       assertThat(status).isEqualTo(200);
+      if (!unpins && !servers.getFirst().library.image(image.name).pinned()) {
+        // It has undone a rollback, which ends the pin.
+        assertThat(api(token, "PUT", image, "/default/" + version.number, NO_BODY)).isEqualTo(200);
+      }
       image.pinned = unpins ? null : version;
       image.wasPinned |= !unpins;
       image.followDefault(previous, !token.equals(ADMIN));

@@ -113,6 +113,11 @@ record ScanEntry(
     return new ScanEntry(version, scanner, program, time, since, is, count, examples, marks);
   }
 
+  ScanEntry withCount(int other) {
+    return new ScanEntry(
+        version, scanner, program, time, since, isAccepted, other, examples, marks);
+  }
+
   private void write(BodyWriter body) {
     body.varint(version.imageId()).varint(version.number()).i32(scanner);
     Texts.write(body, program);

@@ -16,13 +16,10 @@ import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,13 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored scan findings for the default version of each image, by scanner. Those of candidates
- * are kept too, and take effect with their release. The next scan recreates a lost or damaged file.
- * Thread-safe.
+ * and of the previous default are kept too, and take effect if they become the default. The next
+ * scan recreates a lost or damaged file. Thread-safe.
  */
 public final class StoredFindings {
   private static final String FOLDER = "findings/";
   private static final int FILES = 32;
-  private static final int MAX_CANDIDATES = 3;
 
   private final Workspaces workspaces;
 
@@ -75,7 +71,7 @@ public final class StoredFindings {
           && number != null
           && permissions.mayAdd(image.name(), image.owner(), image.details())
           && (Objects.equals(image.defaultVersion(), number.longValue())
-              || isCandidate(catalog, image, new VersionId(image.id(), number)))) {
+              || catalog.status(new VersionId(image.id(), number)).state().wasNeverReleased())) {
         files
             .computeIfAbsent(file(image), _ -> new HashMap<>())
             .put(new VersionId(image.id(), number), outcome);
@@ -99,19 +95,11 @@ public final class StoredFindings {
           for (Map.Entry<VersionId, ScanOutcome> each : outcomes.entrySet()) {
             VersionId version = each.getKey();
             Image image = Objects.requireNonNull(catalog.image(version.imageId()));
-            List<ScanEntry> own =
-                entries.stream()
-                    .filter(entry ->
-                        entry.scanner() == scanner && entry.version().imageId() == image.id())
-                    .toList();
-            ScanEntry before = find(own, version.number()).orElse(inEffect(catalog, image, own));
-            entries.removeAll(own);
-            entries.addAll(
-                replace(
-                    catalog,
-                    image,
-                    own,
-                    next(snapshot, before, version, command, each.getValue(), now)));
+            ScanHistory own = ScanHistory.of(catalog, image, scanner, entries);
+            ScanEntry added =
+                next(snapshot, own.before(version), version, command, each.getValue(), now);
+            entries.removeAll(own.entries());
+            entries.addAll(own.with(added));
           }
           String encoded = ScanEntry.LIST.encode(entries);
           if (encoded != null && encoded.length() > ServiceFiles.MAX_BYTES) {
@@ -119,52 +107,6 @@ public final class StoredFindings {
           }
           return encoded;
         });
-  }
-
-  private static boolean isCandidate(Catalog catalog, Image image, VersionId version)
-      throws IOException {
-    return !Objects.equals(image.defaultVersion(), version.number())
-        && catalog.status(version).state().wasNeverReleased();
-  }
-
-  private static Optional<ScanEntry> find(List<ScanEntry> entries, @Nullable Long number) {
-    return entries.stream()
-        .filter(each -> Objects.equals(number, each.version().number()))
-        .findAny();
-  }
-
-  /** Of one scanner's entries, that of the default version, or else of the latest former one. */
-  private static @Nullable ScanEntry inEffect(Catalog catalog, Image image, List<ScanEntry> entries)
-      throws IOException {
-    ScanEntry latest = null;
-    for (ScanEntry each : entries) {
-      if (!isCandidate(catalog, image, each.version())
-          && (latest == null || each.version().number() > latest.version().number())) {
-        latest = each;
-      }
-    }
-    return find(entries, image.defaultVersion()).orElse(latest);
-  }
-
-  /**
-   * One scanner's entries after a scan. Only a candidate needs an entry to show that it is clean.
-   */
-  private static List<ScanEntry> replace(
-      Catalog catalog, Image image, List<ScanEntry> entries, ScanEntry added) throws IOException {
-    TreeMap<Long, ScanEntry> candidates = new TreeMap<>(Comparator.reverseOrder());
-    for (ScanEntry each : Stream.concat(entries.stream(), Stream.of(added)).toList()) {
-      if (isCandidate(catalog, image, each.version())) {
-        candidates.put(each.version().number(), each);
-      }
-    }
-    ScanEntry current =
-        candidates.containsKey(added.version().number())
-            ? inEffect(catalog, image, entries)
-            : added;
-    return Stream.concat(
-            Stream.ofNullable(current).filter(each -> each.count() > 0),
-            candidates.values().stream().limit(MAX_CANDIDATES))
-        .toList();
   }
 
   private static ScanEntry next(
@@ -206,9 +148,7 @@ public final class StoredFindings {
         throw new LibraryException(e.getMessage() + "; run 'intarsia scan --all' to rebuild it", e);
       }
     }
-    if (entries.isEmpty()) {
-      return List.of();
-    }
+
     CatalogSnapshot snapshot = workspace.snapshot();
     return workspace.read(
         catalog -> List.copyOf(visible(workspace.readable(catalog), snapshot, entries)));
@@ -221,16 +161,8 @@ public final class StoredFindings {
         entries.stream().collect(Collectors.groupingBy(entry -> entry.version().imageId()));
     List<ScanFindings> visible = new ArrayList<>();
     for (Image image : snapshot.images().values()) {
-      for (List<ScanEntry> own :
-          byImage.getOrDefault(image.id(), List.of()).stream()
-              .collect(
-                  Collectors.groupingBy(
-                      ScanEntry::scanner, LinkedHashMap::new, Collectors.toList()))
-              .values()) {
-        ScanEntry entry = inEffect(readable.catalog(), image, own);
-        if (entry == null || entry.count() == 0) {
-          continue;
-        }
+      for (ScanEntry entry :
+          inEffect(readable.catalog(), image, byImage.getOrDefault(image.id(), List.of()))) {
         boolean isDefault = Objects.equals(image.defaultVersion(), entry.version().number());
         if (readable.contains(image, entry.version().number())
             && snapshot.isPresent(entry.version())) {
@@ -251,6 +183,22 @@ public final class StoredFindings {
     return visible;
   }
 
+  /** An image's entries that have findings and are in effect, those about advisories first. */
+  private static List<ScanEntry> inEffect(Catalog catalog, Image image, List<ScanEntry> entries)
+      throws IOException {
+    List<ScanEntry> found = new ArrayList<>();
+    for (int scanner :
+        Stream.concat(Stream.of(ScanHistory.ADVISORIES), entries.stream().map(ScanEntry::scanner))
+            .distinct()
+            .toList()) {
+      ScanEntry entry = ScanHistory.of(catalog, image, scanner, entries).inEffect();
+      if (entry != null && entry.count() > 0) {
+        found.add(entry);
+      }
+    }
+    return found;
+  }
+
   /**
    * Acknowledges findings or withdraws the acknowledgement. Requires write permission on the image.
    * Does nothing if a later scan has found more.
@@ -260,17 +208,21 @@ public final class StoredFindings {
   public void accept(String name, String key, boolean isAccepted) throws IOException {
     workspaces.run(workspace -> {
       Image image =
-          workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, name));
+          workspace.read(current -> VersionFinder.image(workspace.permissions(), current, name));
       workspace.permissions().require(AccessRight.WRITE, image);
+      Catalog catalog = workspace.catalog();
       ServiceFiles.change(
           workspace,
           file(image),
           text -> {
             List<ScanEntry> entries = ScanEntry.LIST.decode(file(image), text);
-            entries.replaceAll(entry ->
-                entry.version().imageId() == image.id() && entry.key().equals(key)
-                    ? entry.accepted(isAccepted)
-                    : entry);
+            for (ScanEntry entry : inEffect(catalog, image, entries)) {
+              if (entry.key().equals(key)) {
+                entries.removeIf(each ->
+                    each.scanner() == entry.scanner() && each.version().equals(entry.version()));
+                entries.add(entry.accepted(isAccepted));
+              }
+            }
             return ScanEntry.LIST.encode(entries);
           });
     });

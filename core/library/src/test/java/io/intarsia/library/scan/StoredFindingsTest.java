@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
@@ -75,6 +76,35 @@ class StoredFindingsTest {
         });
     scan(library, "", 2, true);
     assertThat(list()).isEmpty();
+  }
+
+  @Test
+  void findingsFollowARollbackAndItsUndoing() throws IOException {
+    scan(library, "clamscan", 1, true, "virus");
+    checkIn();
+    scan(library, "clamscan", 2, true);
+    scan(library, "", 2, true, "a");
+    library.setDefault("web", 1);
+    assertThat(list()).flatMap(ScanFindings::examples).containsExactly("virus");
+    scan(library, "", 1, true);
+    library.setDefault("web", 2);
+    assertThat(list()).flatMap(ScanFindings::examples).containsExactly("a");
+  }
+
+  @Test
+  void theCountsOfAVersionStandInForFindingsThatWereNotKept() throws IOException {
+    checkIn();
+    scan(library, "", 2, true);
+    LocalServices services = LocalServices.of(library);
+    var counts = new VersionStatus.Scan(true, 7, new VersionStatus.Fixable(1, 0, 0, 0, 0), null);
+    services.releases().record(new ImageReference("web", 1), VersionStatus.of(counts));
+    library.setDefault("web", 1);
+    assertThat(list()).singleElement().matches(found -> found.count() == 7 && !found.isAccepted());
+    scan(library, "", 1, false);
+    var outage = new VersionStatus.Scan(false, 0, new VersionStatus.Fixable(0, 0, 0, 0, 0), null);
+    services.releases().record(new ImageReference("web", 1), VersionStatus.of(outage));
+    services.findings().accept("web", list().getFirst().key(), true);
+    assertThat(list()).singleElement().matches(found -> found.count() == 7 && found.isAccepted());
   }
 
   @Test

@@ -30,11 +30,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Changes names and defaults, and protects and removes versions. Each change is one record; data is
- * left to gc.
+ * Changes names, and protects and removes versions. Each change is one record; data is left to gc.
  */
 public final class HistoryChanges {
   private final Workspace workspace;
@@ -43,41 +41,6 @@ public final class HistoryChanges {
   public HistoryChanges(Workspace workspace) {
     this.workspace = workspace;
     this.permissions = workspace.permissions();
-  }
-
-  public void setDefault(String name, int version) throws IOException {
-    commit(catalog -> {
-      VersionFinder.Found found =
-          VersionFinder.version(workspace, catalog, new ImageReference(name, version));
-      permissions.requireRelease(found.image());
-      return choice(catalog, found.image(), (long) version);
-    });
-  }
-
-  /** Makes the newest version the default again. */
-  public void unsetDefault(String name) throws IOException {
-    commit(catalog -> {
-      Image image = VersionFinder.image(permissions, catalog, name);
-      permissions.requireRelease(image);
-      return choice(catalog, image, null);
-    });
-  }
-
-  /**
-   * A user's choice also releases a version that is already the default: a first candidate, or the
-   * one that a removal has fallen back to.
-   */
-  private static CatalogChange choice(Catalog catalog, Image image, @Nullable Long pin)
-      throws IOException {
-    VersionId id =
-        new VersionId(
-            image.id(), pin != null ? pin : Objects.requireNonNull(image.newestVersion()));
-    if (catalog.status(id).state() == ReleaseState.RELEASED
-        && !catalog.isPinAutomatic(image.id())) {
-      return CatalogChange.DefaultSet.of(image.id(), pin);
-    }
-    var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, ""));
-    return new CatalogChange.DefaultSet(image.id(), pin, false, false, List.of(released));
   }
 
   public void rename(String oldName, String newName) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
  *     ascending order
  * @param details the permissions, description, labels and lock
  * @param id unique within the store and unchanged by renaming; 0 if unknown
+ * @param pinned whether a user has pinned the default version, so that new versions are held back
  */
 public record ImageSummary(
     String name,
@@ -24,4 +25,5 @@ public record ImageSummary(
     boolean locked,
     List<Integer> damagedVersions,
     ImageDetails details,
-    long id) {}
+    long id,
+    boolean pinned) {}

@@ -89,7 +89,8 @@ public record VersionLists(
         image.locked(),
         damaged(image),
         image.details(),
-        image.id());
+        image.id(),
+        states.isPinnedByUser(image));
   }
 
   /** The removed versions of one image, or all if the name is null, by image and age. */

@@ -107,6 +107,22 @@ class ReleaseStateTest {
   }
 
   @Test
+  void undoingARollbackEndsOnlyThePinThatItHasSet() {
+    run("add web", "add web", "add web", "default web@1", "default web@2");
+    assertThat(Run.good(home, "show", "web").text()).containsPattern("pinned to +web@2");
+    assertThat(Run.good(home, "default", "web@3").text()).startsWith("unpinned");
+    run("add web");
+    assertThat(states("")).isEqualTo("released released released released*");
+
+    run("default web@1", "add web", "default web@4");
+    assertThat(states("")).as("what was held back stays so").endsWith("released* candidate");
+    assertThat(Run.json(home, "list").at("/0/pinned").asBoolean()).isFalse();
+
+    run("add web", "default web@6", "default web@1", "default web@6", "add web");
+    assertThat(states("")).as("it was pinned before").endsWith("candidate released* candidate");
+  }
+
+  @Test
   void anUndeletedCandidateStaysHeldBackUntilAnOrdinaryVersionFollows() {
     run(
         "add web",

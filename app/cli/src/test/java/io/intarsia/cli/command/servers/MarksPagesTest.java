@@ -129,7 +129,8 @@ class MarksPagesTest {
             "/images/shop#scan not scanned",
             "/images/web#state-2 update rejected",
             "/images/web#outdated outdated",
-            "/images/web#scan 10 fixable: 1 critical, 2 high");
+            "/images/web#scan 10 fixable: 1 critical, 2 high",
+            "/images/web#pin pinned");
     List<String> tree = marks(admin, "/provenance/base/default");
     assertThat(tree).containsAll(marks).contains("/images/web/2#state-2 rejected");
     for (String mark : tree) {
@@ -150,7 +151,11 @@ class MarksPagesTest {
   void theDashboardCountsTheMarksAndTheListFiltersByThem() throws Exception {
     assertThat(admin.text("/"))
         .contains(
-            "fixable findings 1 critical 1 high 1 outdated 2 rejected 1 not scanned 1 boots 1");
+            "fixable findings 1 critical 1 high 1 outdated 2 rejected 1 pinned 1 not scanned 1 boots 1");
+    assertThat(admin.page("/metrics"))
+        .contains(
+            "intarsia_marked_images{mark=\"critical\"} 1.0",
+            "intarsia_marked_images{mark=\"outdated\"} 2.0");
     assertThat(listed(admin, "mark=outdated")).containsExactly("shop", "web");
     assertThat(listed(admin, "mark=outdated&sort=state")).containsExactly("web", "shop");
     assertThat(listed(admin, "mark=rejected")).containsExactly("web");

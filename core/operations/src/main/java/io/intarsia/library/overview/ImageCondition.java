@@ -1,15 +1,14 @@
-package io.intarsia.server.page;
+package io.intarsia.library.overview;
 
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.overview.ImageStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** The values of {@code ?mark=} in the image list, except {@link #CLOUD}. */
-public enum MarkFilter {
+/** What images are counted and filtered by. VM backups are in none of these conditions. */
+public enum ImageCondition {
   FIXABLE("fixable findings"),
   CRITICAL("critical"),
   HIGH("high"),
@@ -17,30 +16,26 @@ public enum MarkFilter {
   REJECTED("rejected"),
   NOT_PATCHED("not patched"),
   HELD_BACK("held back"),
+  PINNED("pinned"),
   NOT_SCANNED("not scanned"),
   BOOT_FAILED("boot test failed"),
   BOOTS("boots");
 
-  /** Has no count, because that would read a file for each image. */
-  public static final String CLOUD = "cloud";
-
-  private static final VersionStatus.Fixable NOTHING = new VersionStatus.Fixable(0, 0, 0, 0, 0);
-
   public final String label;
 
-  MarkFilter(String label) {
+  ImageCondition(String label) {
     this.label = label;
   }
 
-  public record Count(MarkFilter filter, long images) {}
+  public record Count(ImageCondition condition, long images) {}
 
-  /** The filters that select at least one image. */
+  /** The conditions that select at least one image. */
   public static List<Count> counts(Collection<ImageStatus> images) {
     List<Count> counts = new ArrayList<>();
-    for (MarkFilter filter : values()) {
-      long count = images.stream().filter(filter::selects).count();
+    for (ImageCondition condition : values()) {
+      long count = images.stream().filter(condition::selects).count();
       if (count > 0) {
-        counts.add(new Count(filter, count));
+        counts.add(new Count(condition, count));
       }
     }
     return List.copyOf(counts);
@@ -50,19 +45,20 @@ public enum MarkFilter {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  boolean selects(ImageStatus image) {
+  public boolean selects(ImageStatus image) {
     VersionStatus status = image.status();
     VersionStatus.Scan scan = status.scan();
     VersionStatus.Boot boot = status.boot();
     return !image.isBackup()
         && switch (this) {
-          case FIXABLE -> fixable(image).total() > 0;
-          case CRITICAL -> fixable(image).critical() > 0;
-          case HIGH -> fixable(image).high() > 0;
+          case FIXABLE -> image.fixable().total() > 0;
+          case CRITICAL -> image.fixable().critical() > 0;
+          case HIGH -> image.fixable().high() > 0;
           case OUTDATED -> image.outdated() != null;
           case REJECTED -> has(image, ReleaseState.REJECTED);
           case NOT_PATCHED -> !status.problem().isEmpty();
           case HELD_BACK -> has(image, ReleaseState.CANDIDATE);
+          case PINNED -> image.image().pinned();
           case NOT_SCANNED -> scan == null || !scan.isComplete();
           case BOOT_FAILED -> boot != null && boot.result() == VersionStatus.Boot.Result.FAILED;
           case BOOTS -> boot != null && boot.result() == VersionStatus.Boot.Result.PASSED;
@@ -71,10 +67,5 @@ public enum MarkFilter {
 
   private static boolean has(ImageStatus image, ReleaseState state) {
     return image.status().state() == state || image.newerStatus().state() == state;
-  }
-
-  static VersionStatus.Fixable fixable(ImageStatus image) {
-    VersionStatus.Scan scan = image.status().scan();
-    return scan == null ? NOTHING : scan.fixable();
   }
 }
