@@ -105,6 +105,7 @@ class FormsBrowserTest {
     checkIn("swept");
     checkIn("swept");
     checkIn("frozen");
+    cli.good("default", "frozen@1");
     cli.good("lock", "frozen");
     cli.good("clone", "swept", "vm");
     cli.good("user", "add", "bob.test", "--password-file", directory.resolve("password"));
@@ -112,6 +113,7 @@ class FormsBrowserTest {
     browser.open("/activity");
     FormSweep sweep = new FormSweep(browser);
     List<String> forms = new ArrayList<>(sweep.collect("/login"));
+    forms.addAll(sweep.collect("/images/frozen"));
     forms.addAll(sweep.collect("/images/frozen/settings"));
     for (String page : PageAddresses.all()) {
       String address =
