@@ -9,7 +9,7 @@
 @template.image(frame = frame, head = head, content = @`
 <h2>${page.action()}?</h2>
 @if(isStale)
-<p class="problem" role="alert">Nothing was changed, because the image or what depends on it has changed since you opened the confirmation. Review it again.</p>
+<p class="problem" role="alert">Nothing was changed, because the image or something that depends on it has changed since you opened this page. Review it again.</p>
 @endif
 @if(page.objection() != null)
 <p class="problem">${version} ${Shown.name(page.objection())}.</p>

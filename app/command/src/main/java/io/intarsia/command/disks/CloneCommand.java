@@ -39,7 +39,7 @@ public class CloneCommand extends LibraryCommand {
           "--durability",
           "cluster|local",
           text -> text,
-          "In a cluster, where a write is once it has been flushed. 'local' is faster, but the loss of the host"
+          "Where a cluster keeps flushed writes: cluster or local. 'local' is faster, but the loss of the host"
               + " costs the writes since the last commit. Default: cluster.");
 
   public CloneCommand(Intarsia program) {

@@ -36,7 +36,7 @@ public final class DefaultCommand extends LibraryCommand {
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default, unless it was held back.",
         "The chosen version is released, and newer releases are withdrawn. If it was rejected or withdrawn, or has failed a test, the command warns."
-            + " Undoing a rollback ends the pin that the rollback has set.");
+            + " Undoing a rollback ends the pin that the rollback had set.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 

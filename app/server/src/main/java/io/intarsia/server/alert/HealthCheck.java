@@ -84,7 +84,7 @@ public record HealthCheck(
       results.add(Kind.PATCH, AlertRules.patches(user, overview));
       results.check(
           Kind.PATCH_TIMER,
-          "The record of the timers of patch",
+          "The record of the patch timers",
           () -> library.stoppedPatchTimers(now).stream().map(PatchAlerts::of).toList());
       results.check(
           Kind.SCAN,
@@ -120,7 +120,7 @@ public record HealthCheck(
     Results results = new Results(new ArrayList<>(alerts), EnumSet.copyOf(checked));
     results.check(
         Kind.PATCHED,
-        "The record of the runs of patch",
+        "The record of recent patch runs",
         () -> library.patchSummaries(now).stream().map(PatchAlerts::of).toList());
     return new HealthCheck(results.alerts, results.checked, images, vms, use);
   }

@@ -98,7 +98,7 @@ public record ImageRemedies(Map<String, ImageStatus> images) {
     if (newer != null && update.wasNeverReleased() && newer.status().conflicts() != null) {
       return List.of(
           new Remedy(
-              "To correct the files with a command of yours",
+              "To correct the files with your own command",
               "intarsia edit " + newer.reference() + " --test-boot -- COMMAND"));
     }
     String patch = "intarsia patch " + name;
@@ -116,7 +116,7 @@ public record ImageRemedies(Map<String, ImageStatus> images) {
     return List.of(
         isRejected || !image.status().problem().isEmpty()
             ? new Remedy(
-                "To try again, once the cause is gone", isRejected ? patch + " --retry" : patch)
+                "To try again after fixing the cause", isRejected ? patch + " --retry" : patch)
             : new Remedy("To install the updates", patch));
   }
 

@@ -29,6 +29,6 @@ record ImageMetrics(LibraryServices library) implements MultiCollector {
       DebugLog.ignored("cannot read the images for the metrics", e);
     }
     return MetricSnapshots.of(
-        BackupMetrics.gauge("intarsia_marked_images", "Images with a mark, by mark", counts));
+        BackupMetrics.gauge("intarsia_marked_images", "Number of images, by mark", counts));
   }
 }

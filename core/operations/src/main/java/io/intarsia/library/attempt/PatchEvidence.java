@@ -43,7 +43,7 @@ public record PatchEvidence(
         first(packages, entries, "changed packages", all),
         first(fixed, entries, "fixed advisories", all),
         first(remaining, entries, "remaining advisories", all),
-        first(newDefaults, entries, "new default configurations", all),
+        first(newDefaults, entries, "new configuration files", all),
         all,
         output.atMost(logChars),
         testOutput.atMost(logChars),

@@ -78,7 +78,7 @@ public interface LiveRecords {
       boolean isLocal,
       Preparation preparation)
       throws IOException {
-    throw new LibraryException("only a cluster has a choice of durability");
+    throw new LibraryException("durability can be chosen only in a cluster");
   }
 
   /**

@@ -23,7 +23,7 @@ public final class OmissionText {
 
   private static String clause(Omission.Cause cause, String names) {
     return switch (cause) {
-      case WITHDRAWN -> "a rollback keeps out " + names + " (--retry ends that)";
+      case WITHDRAWN -> "a rollback keeps out " + names + " (--retry overrides it)";
       case UNREACHABLE ->
           "cannot read the repository "
               + names

@@ -60,7 +60,7 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
           "--reject-findings",
           "SEVERITY",
           ScanCommand::severity,
-          "Reject a version if its scan has a new gap, or a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
+          "Reject a version if its scan has become incomplete, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
   private final Argument<List<Path>> ignoreFiles = options(ScanCommand.ignoreFileOption());
   private final Argument<List<Path>> vexFiles = options(ScanCommand.vexOption());
   private final Argument<List<String>> reset =
