@@ -439,6 +439,20 @@ def zeroed_ranges(store):
     store.expect('publish --json')
 
 
+@fixture('18', 'b045334c5')
+def patch_records(store):
+    store.init()
+    store('checkin first.raw app --derived-from web@1', 'checkin first.raw web --keep-default')
+    Path('accepted').write_text('CVE-2024-3094\n')
+    store('patch web --save --no-boot --reject-findings HIGH --ignorefile accepted', 'patch app --save --run true --exclude')
+    os.mkdir('advisories')
+    store('patch web --advisories advisories || true')  # the disk has no package manager
+    store.has_records(13)
+    store.expect_versions('web', 3)
+    store.expect_versions('app', 1)
+    store.expect('show web --attempts --json', 'log --json')
+
+
 def write(name, builds):
     commit, fill = FIXTURES[name]
     program = builds / commit / 'intarsia'
