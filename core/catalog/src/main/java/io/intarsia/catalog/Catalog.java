@@ -143,8 +143,8 @@ public interface Catalog extends AutoCloseable {
   /** An image's own options; null if none were ever saved. */
   @Nullable SavedOptions savedOptions(long imageId) throws CatalogException;
 
-  /** The image from which the version that created an image was derived, or null. */
-  @Nullable Long firstParent(long imageId) throws CatalogException;
+  /** The version that created an image, even if it was removed; null for an unknown image. */
+  @Nullable Version firstVersion(long imageId) throws CatalogException;
 
   /** See {@link CatalogChange.DefaultSet#isAutomatic}. False if the image is not pinned. */
   boolean isPinAutomatic(long imageId) throws CatalogException;

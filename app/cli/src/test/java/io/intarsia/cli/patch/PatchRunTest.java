@@ -6,6 +6,7 @@ import static io.intarsia.cli.patch.SimulatedOperations.CLASH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.MemorySource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Omission;
@@ -17,14 +18,18 @@ import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.notify.Alert;
+import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.maintain.patch.Family;
@@ -32,8 +37,11 @@ import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
 import io.intarsia.maintain.patch.PatchRun;
 import io.intarsia.server.alert.HealthCheck;
+import io.intarsia.store.session.Coordination.Lock;
+import io.intarsia.store.session.LocalCoordination;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -44,8 +52,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +67,7 @@ class PatchRunTest {
       new PatchOptions(false, false, false, true, ImageOptions.NONE);
 
   private final LibraryServices library;
+  private final Path disk;
   private final SimulatedOperations world;
 
   /** The default versions that a user has chosen, or that have been checked. */
@@ -76,7 +87,8 @@ class PatchRunTest {
   PatchRunTest(@TempDir Path directory) throws IOException {
     library = LocalServices.of(Libraries.create(directory.resolve("store"), 64 << 10));
     library.changeSettings(settings -> settings.withUndeleteDays(0));
-    world = new SimulatedOperations(library, directory.resolve("disk"));
+    disk = directory.resolve("disk");
+    world = new SimulatedOperations(library, disk);
     world.download(false);
     accepted.put(BASE, defaultOf(BASE));
     edit(BASE, "web", packages -> packages.put("web", 1));
@@ -242,6 +254,73 @@ class PatchRunTest {
     assertThat(patch())
         .as("an old failure must not hide that the list is incomplete")
         .endsWith("rejected");
+  }
+
+  /** With a token of the images' owner that may only add versions. */
+  private LocalServices adder() throws IOException {
+    var token = new AtMost(AccessRight.WRITE, Set.of());
+    return LocalServices.of(library)
+        .forUser(new Principal(Principal.ofProcess().name(), Set.of(), true, token));
+  }
+
+  @Test
+  void aTokenThatMayOnlyAddCannotExcuseAFailingService() throws IOException {
+    var excuse =
+        VersionStatus.of(
+                new VersionStatus.Boot(
+                    VersionStatus.Boot.Result.PASSED, "", true, List.of("db", "shop"), null))
+            .with(
+                VersionStatus.of(
+                    new VersionStatus.Scan(
+                        true, 9, new VersionStatus.Fixable(0, 0, 0, 0, 0), null)));
+    publish("db");
+    patch();
+    try (LocalServices adder = adder()) {
+      for (String version : List.of("db@2", "shop@1")) {
+        VersionStatus before = status(version);
+        adder.releases().record(ImageReference.parse(version), excuse);
+        assertThat(status(version)).isEqualTo(before);
+      }
+      ImageReference own =
+          new SimulatedOperations(adder, disk)
+              .store(CheckInRequest.builder("shop"), world.read(defaultOf("shop")));
+      adder.releases().record(own, excuse);
+      assertThat(status("shop@2").boot()).isNotNull();
+    }
+    world.failing.addAll(List.of(publish("db"), publish("shop")));
+    assertThat(patch()).isEqualTo("current current rejected rejected");
+  }
+
+  @Test
+  void aTokenThatMayOnlyAddCannotSilenceTheAlertAboutATimer() throws IOException {
+    Instant later = Instant.now().plus(Duration.ofDays(9));
+    library.releases().recordTimer("real", null, IMAGES);
+    try (LocalServices adder = adder()) {
+      adder.releases().recordTimer("other", later, IMAGES);
+    }
+    assertThat(LocalServices.of(library).stoppedPatchTimers(later)).hasSize(1);
+  }
+
+  @Test
+  void addingABackupOrItsMessageDoesNotHideAnImage() throws IOException {
+    String message = "backup of the VM db, while it was off";
+    var machine =
+        new GivenMachine(
+            List.of(new GivenMachine.Disk(new MemorySource("vda", new byte[4096]), 0, null)),
+            List.of(new Attachment("domain.xml", new byte[1])),
+            null);
+    try (LocalServices adder = adder()) {
+      new SimulatedOperations(adder, disk)
+          .store(CheckInRequest.builder("db").message(message), world.read(defaultOf("db")));
+      for (String image : List.of("shop", "vm", "vm")) {
+        adder.checkIn(
+            machine, CheckInRequest.builder(image).message(message).build(), Progress.none());
+      }
+    }
+    assertThat(library.releases().preserved()).containsOnlyKeys("shop", "vm");
+    assertThat(library.releases().changeable()).containsExactlyInAnyOrderElementsOf(IMAGES);
+    publish("db");
+    assertThat(patch()).isEqualTo("current current unsupported released");
   }
 
   @Test
@@ -475,6 +554,40 @@ class PatchRunTest {
     assertThat(library.removed(null)).isEmpty();
     library.releases().discard(ImageReference.parse("db@2"));
     assertThat(library.removed(null)).hasSize(1);
+  }
+
+  @Test
+  void aCandidateThatIsPublishedWhileItsRemovalWaitsForTheLockStays() throws Exception {
+    publish("db");
+    patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), List.of("db"));
+    ImageReference candidate = ImageReference.parse("db@2");
+    var request = new PublishService.Request(candidate, true, 0, false);
+    library.publishing().publish(request, Progress.none()); // the next one needs the lock only once
+    library.publishing().unpublish(candidate, null);
+    var publishing = new FutureTask<>(() -> library.publishing().publish(request, Progress.none()));
+    var discarding =
+        new FutureTask<>(() -> {
+          library.releases().discard(candidate);
+          return true;
+        });
+    try (var _ = new LocalCoordination(disk.resolveSibling("store")).lock(Lock.COMMIT)) {
+      queueForTheLock(publishing);
+      queueForTheLock(discarding);
+    }
+    publishing.get();
+    discarding.get();
+    assertThat(library.removed(null)).isEmpty();
+  }
+
+  private static void queueForTheLock(Runnable task) throws InterruptedException {
+    Thread thread = Thread.ofPlatform().daemon().start(task);
+    Instant deadline = Instant.now().plusSeconds(120);
+    while (Stream.of(thread.getStackTrace())
+            .noneMatch(frame -> frame.getClassName().equals(LocalCoordination.class.getName()))
+        || thread.getState() != Thread.State.WAITING) {
+      assertThat(Instant.now()).isBefore(deadline);
+      assertThat(thread.join(Duration.ofMillis(1))).as("it ended without the lock").isFalse();
+    }
   }
 
   @Test

@@ -271,10 +271,8 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
-  public synchronized @Nullable Long firstParent(long imageId) throws CatalogException {
-    Version first = Versions.first(database, imageId);
-    VersionId parent = first == null ? null : first.derivedFrom();
-    return parent == null ? null : parent.imageId();
+  public synchronized @Nullable Version firstVersion(long imageId) throws CatalogException {
+    return Versions.first(database, imageId);
   }
 
   @Override

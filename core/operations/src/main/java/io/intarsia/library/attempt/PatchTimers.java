@@ -75,7 +75,7 @@ public record PatchTimers(Workspace workspace) {
   }
 
   /**
-   * Records a completed run. Ignores the images to which the user may not add versions.
+   * Records a completed run. Ignores the images whose versions the user may not release.
    *
    * @param next null if it is unknown
    */
@@ -86,7 +86,7 @@ public record PatchTimers(Workspace workspace) {
           List<Long> found = new ArrayList<>();
           for (String name : images.stream().distinct().toList()) {
             Image image = catalog.image(name);
-            if (image != null && permissions.mayAdd(name, image.owner(), image.details())) {
+            if (image != null && permissions.mayRelease(image)) {
               found.add(image.id());
             }
           }

@@ -45,7 +45,11 @@ public interface ReleaseService {
     }
   }
 
-  /** The images to which the user may add versions, except the {@link #preserved} ones. */
+  /**
+   * The images to which the user may add versions, except the {@link #preserved} ones. An image
+   * that was not created for backups stays listed, so that adding one cannot hide it from {@code
+   * patch}.
+   */
   List<String> changeable() throws IOException;
 
   /**
@@ -70,9 +74,9 @@ public interface ReleaseService {
   boolean holdDefault(String image) throws IOException;
 
   /**
-   * Records results. They are ignored for VM backups, for removed versions, and where the user may
-   * not add versions. The only decision that is accepted is the rejection of a version that was
-   * never released.
+   * Records results. They are ignored for VM backups, for removed versions, and where the user
+   * lacks the {@link StatusRights rights}. The only decision that is accepted is the rejection of a
+   * version that was never released.
    */
   void record(List<Report> reports) throws IOException;
 

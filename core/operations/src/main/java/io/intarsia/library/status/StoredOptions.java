@@ -6,6 +6,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.PatchOption;
 import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.catalog.SavedOptions;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.error.LibraryException;
@@ -60,10 +61,16 @@ public record StoredOptions(Workspace workspace, Catalog catalog) {
     for (Image each = image; each != null && lineage.putIfAbsent(each.id(), each) == null; ) {
       SavedOptions saved = catalog.savedOptions(each.id());
       Long parent = saved == null ? null : saved.parent();
-      parent = parent == null ? catalog.firstParent(each.id()) : parent;
+      parent = parent == null ? firstParent(each) : parent;
       each = parent == null ? null : catalog.image(parent);
     }
     return lineage;
+  }
+
+  private @Nullable Long firstParent(Image image) throws IOException {
+    Version first = catalog.firstVersion(image.id());
+    VersionId parent = first == null ? null : first.derivedFrom();
+    return parent == null ? null : parent.imageId();
   }
 
   private @Nullable String readableName(Image image) throws IOException {

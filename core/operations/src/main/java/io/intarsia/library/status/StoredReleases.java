@@ -14,7 +14,6 @@ import io.intarsia.library.attempt.EvidenceFiles;
 import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.attempt.PatchTimers;
 import io.intarsia.library.attempt.RunSummaries;
-import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.PreservedUploads;
 import io.intarsia.library.error.LibraryException;
@@ -42,16 +41,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link ReleaseService} of a store that this process accesses directly. */
 public record StoredReleases(Workspaces workspaces) implements ReleaseService {
+  private static final String BACKUP = "it is a VM backup";
+
   @Override
   public List<String> changeable() throws IOException {
     return workspaces.call(workspace ->
         workspace.read(catalog -> {
           Map<String, String> preserved = preserved(workspace, catalog);
-          return VersionFinder.readable(workspace.readable(catalog), true).stream()
-              .filter(found -> mayAdd(found.image()))
-              .map(found -> found.image().name())
-              .filter(name -> !preserved.containsKey(name))
-              .toList();
+          BackupVersions backups = new BackupVersions(workspace, catalog);
+          List<String> names = new ArrayList<>();
+          for (var found : VersionFinder.readable(workspace.readable(catalog), true)) {
+            Image image = found.image();
+            String reason = preserved.get(image.name());
+            if (mayAdd(image)
+                && (reason == null
+                    || (reason.equals(BACKUP) && !backups.isBackupImage(image.id())))) {
+              names.add(image.name());
+            }
+          }
+          return names;
         }));
   }
 
@@ -66,8 +74,8 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
     CloudCatalog cloud = workspace.cloud(catalog);
     for (VersionFinder.Found found : VersionFinder.readable(workspace.readable(catalog), true)) {
       String reason =
-          isBackup(found.version())
-              ? "it is a VM backup"
+          new BackupVersions(workspace, catalog).isBackup(found.version())
+              ? BACKUP
               : PreservedUploads.reason(cloud, found.image(), found.number());
       if (reason != null) {
         reasons.put(found.image().name(), reason);
@@ -80,10 +88,6 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
     ImagePermissions permissions = workspaces.permissions();
     return permissions.maySee(image)
         && permissions.mayAdd(image.name(), image.owner(), image.details());
-  }
-
-  private static boolean isBackup(Version version) {
-    return BackupDescription.isBackup(version.message());
   }
 
   @Override
@@ -137,22 +141,26 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
     }
     workspaces.run(workspace -> {
       if (workspace.isWritable()
-          && !workspace.read(catalog -> accepted(catalog, reports)).isEmpty()) {
+          && !workspace.read(catalog -> accepted(workspace, catalog, reports)).isEmpty()) {
         workspace.commitAll(
-            null, catalog -> records(new CatalogChange.StatusChanged(accepted(catalog, reports))));
+            null,
+            catalog ->
+                records(new CatalogChange.StatusChanged(accepted(workspace, catalog, reports))));
       }
     });
   }
 
-  private List<VersionStatus.Entry> accepted(Catalog catalog, List<Report> reports)
-      throws IOException {
+  private List<VersionStatus.Entry> accepted(
+      Workspace workspace, Catalog catalog, List<Report> reports) throws IOException {
     List<VersionStatus.Entry> entries = new ArrayList<>();
     ReleaseStates states = new ReleaseStates(catalog);
     for (Report report : reports) {
       Image image = catalog.image(report.version().name());
       Version version =
           image == null || !mayAdd(image) ? null : present(catalog, image, report.version());
-      if (image == null || version == null || isBackup(version)) {
+      if (image == null
+          || version == null
+          || new BackupVersions(workspace, catalog).isBackup(version)) {
         continue;
       }
       VersionStatus change = report.change().signed(_ -> null);
@@ -162,6 +170,9 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
       }
       if (change.patchStep() != null || change.patchProblem() != null) {
         workspaces.permissions().requireRelease(image); // a later run acts on them
+      }
+      if (!StatusRights.mayChange(workspace, catalog, image, version)) {
+        continue;
       }
       boolean rejects =
           change.state() == ReleaseState.REJECTED

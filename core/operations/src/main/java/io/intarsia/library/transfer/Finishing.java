@@ -59,7 +59,7 @@ record Finishing(
     ReceivedStatus status = ReceivedStatus.of(workspace, sent, keepsDefault);
     if (existing != null) {
       if (!status.sent().equals(VersionStatus.NONE)) {
-        workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
+        workspace.commitAll(null, catalog -> status.ofExisting(workspace, catalog, existing));
       }
       return new Received(name, (int) existing.id().number(), false);
     }

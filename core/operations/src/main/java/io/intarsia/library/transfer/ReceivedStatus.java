@@ -12,6 +12,7 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.status.StatusRights;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
@@ -64,8 +65,12 @@ record ReceivedStatus(VersionStatus sent, boolean keepsDefault) {
   }
 
   /** The records that bring the status of a version up to date. */
-  List<VersionRecord> ofExisting(Catalog catalog, Version version) throws IOException {
+  List<VersionRecord> ofExisting(Workspace workspace, Catalog catalog, Version version)
+      throws IOException {
     Image image = Objects.requireNonNull(catalog.image(version.id().imageId()));
+    if (!StatusRights.mayChange(workspace, catalog, image, version)) {
+      return List.of();
+    }
     ReleaseStates states = new ReleaseStates(catalog);
     VersionStatus own = states.status(image, version);
     VersionStatus news = sent.newerThan(own);

@@ -352,11 +352,17 @@ public record ImagePermissions(Principal principal) {
     }
   }
 
-  /** Checks that the user may choose an image's default version. */
+  /** Whether the user may choose an image's default version. */
+  public boolean mayRelease(Image image) {
+    return has(AccessRight.WRITE, image)
+        || (principal.atMost().mayRelease()
+            && maySee(image)
+            && mayAdd(image.name(), image.owner(), image.details()));
+  }
+
+  /** Checks {@link #mayRelease}. */
   public void requireRelease(Image image) throws NotAllowedException {
-    if (!principal.atMost().mayRelease()
-        || !maySee(image)
-        || !mayAdd(image.name(), image.owner(), image.details())) {
+    if (!mayRelease(image)) {
       require(AccessRight.WRITE, image);
     }
   }

@@ -154,6 +154,9 @@ record Gate(
               + " did not report the state of its services, so only failures on its console count;"
               + " a full check needs the QEMU guest agent, or DHCP and an SSH server");
     }
+    if (current.status().patchStep() == null) {
+      before = null; // whoever added the release could have recorded any failure
+    }
     if (newFailures(boot, before).isEmpty()) {
       return null;
     }

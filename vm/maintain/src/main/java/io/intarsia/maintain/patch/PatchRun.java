@@ -119,13 +119,10 @@ public final class PatchRun {
     try {
       VersionSummary current = defaultOf(image);
       from = current.reference();
-      if (BackupDescription.isBackup(current.message())) {
-        return new PatchOutcome(
-            from, null, Result.UNSUPPORTED, "it is a VM backup", List.of(), null, null);
-      }
       if (preserved.containsKey(image)) {
-        return new PatchOutcome(
-            from, null, Result.SKIPPED, preserved.get(image), List.of(), null, null);
+        Result result =
+            BackupDescription.isBackup(current.message()) ? Result.UNSUPPORTED : Result.SKIPPED;
+        return new PatchOutcome(from, null, result, preserved.get(image), List.of(), null, null);
       }
       attempt = new Attempt(library, from);
       VersionScan scan = gate.of(image).scan(from);

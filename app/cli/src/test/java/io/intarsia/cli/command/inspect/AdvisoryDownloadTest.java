@@ -224,11 +224,8 @@ class AdvisoryDownloadTest {
   @Test
   void versionsScannedInTurnShareTheFeedsAndTheirFailures() throws IOException {
     publish("/osv/Rocky Linux/all.zip", "empty");
-    StandardOutput out = new StandardOutput(OutputStream.nullOutputStream());
-    Streams streams =
-        new Streams(InputStream.nullInputStream(), out, System.err, false, false, environment);
     try (LibraryServices library = (LibraryServices) Libraries.open(files.resolve(".intarsia"));
-        VersionScanner scanner = new VersionScanner(new Intarsia(streams), List.of())) {
+        VersionScanner scanner = scanner()) {
       FindingFilter all = FindingFilter.except(List.of(), List.of());
       assertThat(scanner.scan(library, new ImageReference("new", 1), all).findings()).isEmpty();
       Files.delete(cachedFeeds().getFirst());
@@ -243,6 +240,24 @@ class AdvisoryDownloadTest {
           .containsExactly(tuple("sudo", true), tuple("ghost", false));
     }
     assertThat(mirror.requests).containsExactly(DEBIAN, "/osv/Rocky Linux/all.zip", NPM);
+  }
+
+  @Test
+  void forPatchAMissingFeedIsAProblemOfTheFeedAndNoFailure() throws IOException {
+    try (LibraryServices library = (LibraryServices) Libraries.open(files.resolve(".intarsia"));
+        VersionScanner scanner = scanner()) {
+      FindingFilter all = FindingFilter.except(List.of(), List.of());
+      VersionScan scan = scanner.scanDespiteOutage(library, new ImageReference("rocky", 1), all);
+      assertThat(scan.feedProblems()).singleElement().asString().contains("404");
+      assertThat(scan.counts().isComplete()).isFalse();
+    }
+  }
+
+  private VersionScanner scanner() {
+    StandardOutput out = new StandardOutput(OutputStream.nullOutputStream());
+    Streams streams =
+        new Streams(InputStream.nullInputStream(), out, System.err, false, false, environment);
+    return new VersionScanner(new Intarsia(streams), List.of());
   }
 
   private void publish(String path, String feed) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt;
@@ -19,10 +20,13 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
@@ -198,6 +202,28 @@ class ReleaseStateTest {
     assertThat(states(copy)).isEqualTo("released rejected released*");
     assertThat(Run.json(home, words(copy + "versions web")).findValues("status"))
         .isEqualTo(Run.json(home, "versions", "web").findValues("status"));
+  }
+
+  @Test
+  void aTokenThatMayOnlyAddPushesTheStatesOfItsOwnVersionsOnly() throws IOException {
+    var token = new AtMost(AccessRight.WRITE, Set.of());
+    run("add web", "push web ~/copy");
+    addHeldBack();
+    addHeldBack();
+    run("push web@2 ~/copy");
+    try (LibraryServices source = open();
+        LocalServices copy = LocalServices.of(Libraries.open(home.resolve("copy")));
+        LocalServices adder =
+            copy.forUser(new Principal(Principal.ofProcess().name(), Set.of(), true, token))) {
+      var push = new PushVersion(source.transfer(), adder.transfer(), Progress.none());
+      push.run(new ImageReference("web", 3), null);
+      source.setDefault("web", 2);
+      push.run(new ImageReference("web", 2), null);
+      assertThat(states("--store ~/copy ")).isEqualTo("released* candidate candidate");
+      source.setDefault("web", 3);
+      push.run(new ImageReference("web", 3), null);
+      assertThat(states("--store ~/copy ")).isEqualTo("released candidate released*");
+    }
   }
 
   @Test
