@@ -64,13 +64,13 @@ public final class SampleFamily {
     record(
         rejected,
         VersionStatus.of(
-            VersionStatus.PatchStep.of(
-                VersionStatus.PatchStep.Kind.UPGRADE, week - 1, null)));
+            VersionStatus.PatchStep.of(VersionStatus.PatchStep.Kind.UPGRADE, week - 1, null)));
     ImageReference web = new ImageReference("web", week - 1);
     record(
         web,
         VersionStatus.of(
-            new VersionStatus.PatchProblem(rejected + " was rejected, because " + reason, List.of(), null)));
+            new VersionStatus.PatchProblem(
+                rejected + " was rejected, because " + reason, List.of(), null)));
     scan(web, new Fixable(1, 4, 6, 0, 3));
     scan(new ImageReference("shop", week - 1), new Fixable(1, 4, 6, 0, 3));
     add("reporting", "postgres", false);
