@@ -252,7 +252,7 @@ class DamageTest {
     String name = isEncrypted ? "catalog-2.db" : "catalog.db";
     int lastByteOfUserVersion = 63;
     List<Damage> damages = new ArrayList<>();
-    for (int bit : new int[] {0, 2, 1, 3}) {
+    for (int bit : new int[] {0, 2, 1, 3, 4}) { // the last gives an unknown schema
       damages.add(new Damage("schema flipped in bit " + bit, lastByteOfUserVersion, bit));
     }
     assertEachDamageHandled(name, damages);
