@@ -229,7 +229,7 @@ class PackageUpdateTest {
     Path disk =
         mirror.disk(
             "gpu",
-            "chroot . apt-mark auto linux-headers-6.1.0-1-amd64 linux-headers-6.1.0-1-common",
+            "chroot . /usr/bin/apt-mark auto linux-headers-6.1.0-1-amd64 linux-headers-6.1.0-1-common",
             kernel,
             "linux-headers-amd64_1 $(basename -s .deb mirror/linux-headers-6.1.0-1-*)");
     cli.good("checkin", disk, "gpu", "--derived-from", "base");
