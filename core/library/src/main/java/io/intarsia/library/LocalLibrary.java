@@ -243,6 +243,11 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public List<ImageReference> versionsOfUnfinishedPatches(Instant now) throws IOException {
+    return workspaces.call(workspace -> new RunSummaries(workspace).unfinished(now));
+  }
+
+  @Override
   public List<PatchTimers.Stopped> stoppedPatchTimers(Instant now) throws IOException {
     return workspaces.call(workspace -> new PatchTimers(workspace).stopped(now));
   }

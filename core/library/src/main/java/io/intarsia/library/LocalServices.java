@@ -118,6 +118,9 @@ public interface LocalServices extends LibraryServices {
   /** What the recent runs of {@code patch} have done with the user's images. */
   List<RunSummaries.Summary> patchSummaries(Instant now) throws IOException;
 
+  /** The releases and candidates of the runs of {@code patch} that are in progress. */
+  List<ImageReference> versionsOfUnfinishedPatches(Instant now) throws IOException;
+
   /** The timers that have stopped patching the user's images. */
   List<PatchTimers.Stopped> stoppedPatchTimers(Instant now) throws IOException;
 

@@ -22,6 +22,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -58,6 +59,21 @@ public record HealthCheck(
    */
   public static HealthCheck of(LocalServices library, @Nullable Jobs jobs, Instant now)
       throws IOException {
+    return check(library, jobs, now, /* isForNotifications= */ false);
+  }
+
+  /**
+   * Like {@link #of}, but with the summaries of recent runs of {@code patch}, and without the
+   * outdated images that a run in progress may still update.
+   */
+  public static HealthCheck forNotifications(
+      LocalServices library, @Nullable Jobs jobs, Instant now) throws IOException {
+    return check(library, jobs, now, /* isForNotifications= */ true);
+  }
+
+  private static HealthCheck check(
+      LocalServices library, @Nullable Jobs jobs, Instant now, boolean isForNotifications)
+      throws IOException {
     // in parallel: with thousands of images, each of the three queries takes about as long
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<List<BackupStatus>> vms = threads.submit(() -> library.backups().list());
@@ -90,7 +106,25 @@ public record HealthCheck(
           Kind.SCAN,
           "The list of findings",
           () -> AlertRules.findings(Threads.await(findings), overview));
-      results.add(Kind.OUTDATED, AlertRules.outdated(outdated(user, overview), overview));
+      Set<String> inProgress = new HashSet<>();
+      if (isForNotifications) {
+        results.check(
+            Kind.PATCHED,
+            "The record of recent patch runs",
+            () -> {
+              inProgress.addAll(
+                  PatchAlerts.outdatedBy(library.versionsOfUnfinishedPatches(now), overview));
+              return library.patchSummaries(now).stream().map(PatchAlerts::of).toList();
+            });
+      }
+      List<OutdatedImage> outdated =
+          outdated(user, overview).stream()
+              .filter(each -> !inProgress.contains(each.image()))
+              .toList();
+      results.add(Kind.OUTDATED, AlertRules.outdated(outdated, overview));
+      if (!inProgress.isEmpty()) {
+        results.checked.remove(Kind.OUTDATED); // or the alerts that were sent earlier would end
+      }
       if (use != null) {
         results.add(Kind.DISK, space == null ? List.of() : AlertRules.disk(space));
         results.check(
@@ -113,16 +147,6 @@ public record HealthCheck(
       }
       return new HealthCheck(results.alerts, results.checked, overview.images().size(), known, use);
     }
-  }
-
-  /** Adds the summaries of recent runs of {@code patch}, for notifications. */
-  public HealthCheck withSummaries(LocalServices library, Instant now) {
-    Results results = new Results(new ArrayList<>(alerts), EnumSet.copyOf(checked));
-    results.check(
-        Kind.PATCHED,
-        "The record of recent patch runs",
-        () -> library.patchSummaries(now).stream().map(PatchAlerts::of).toList());
-    return new HealthCheck(results.alerts, results.checked, images, vms, use);
   }
 
   private static List<NightlyRun> runsIfReadable(LocalServices library) {

@@ -4,9 +4,13 @@ import io.intarsia.command.notify.Alert;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.attempt.PatchTimers;
 import io.intarsia.library.attempt.RunSummaries;
+import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.overview.Overview;
 import io.intarsia.library.reference.ImageReference;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The alerts about whole runs of {@code patch}. */
@@ -47,6 +51,22 @@ final class PatchAlerts {
         "has patched images. " + String.join(" ", sentences),
         List.of("images"),
         "intarsia show " + first + " --attempt latest");
+  }
+
+  /** The images that are outdated by these versions, and those that wait for such an image. */
+  static Set<String> outdatedBy(List<ImageReference> versions, Overview overview) {
+    Set<String> bases = versions.stream().map(ImageReference::toString).collect(Collectors.toSet());
+    Set<String> images = new HashSet<>();
+    int known;
+    do {
+      known = images.size();
+      for (OutdatedImage each : overview.outdated()) {
+        if (bases.contains(each.newest()) || images.contains(each.waitsFor())) {
+          images.add(each.image());
+        }
+      }
+    } while (images.size() > known);
+    return images;
   }
 
   private static String names(List<ImageReference> versions) {

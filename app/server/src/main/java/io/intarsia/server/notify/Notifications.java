@@ -118,7 +118,7 @@ public final class Notifications {
         return List.of();
       }
       invocation = Invocation.of(library, lastRead.link());
-      checkup = HealthCheck.of(library, jobs, now).withSummaries(library, now);
+      checkup = HealthCheck.forNotifications(library, jobs, now);
     } catch (IOException e) {
       if (lastRead.channels().isEmpty()) {
         throw e;

@@ -42,7 +42,7 @@ record OwnerAlerts(LocalServices library, Mail mail) {
         // The administrator's alerts may name images that the owner cannot read.
         Principal user = new Principal(account.name(), account.groups(), account.administrator());
         try (LocalServices view = library.forUser(user)) {
-          own = owned(HealthCheck.of(view, null, now).withSummaries(view, now), account, images);
+          own = owned(HealthCheck.forNotifications(view, null, now), account, images);
         }
       }
       all.put(recipient(account, address), own);

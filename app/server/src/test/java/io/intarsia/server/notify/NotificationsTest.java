@@ -342,6 +342,34 @@ class NotificationsTest {
   }
 
   @Test
+  void reportsOnlyTheOutdatedImagesThatARunOfPatchLeavesBehind() throws IOException {
+    checkIn("old", "web@1");
+    checkIn("web", "web@1");
+    notifications.send(null, now);
+    checkIn("shop", "web@2");
+    checkIn("blog", "web@2");
+    checkIn("news", "blog@1");
+
+    checkIn("web", "web@2");
+    library.releases().recordRun(7, List.of(new ImageReference("web", 3)), false);
+    notifications.send(null, now);
+    assertThat(subjects()).containsExactly("old");
+
+    checkIn("shop", "web@3");
+    library.releases().recordRun(7, List.of(), true);
+    notifications.send(null, Instant.now().plus(Duration.ofHours(1)));
+    assertThat(subjects())
+        .containsExactlyInAnyOrder("old", "blog", "news", library.principal().name());
+  }
+
+  private void checkIn(String image, String parent) throws IOException {
+    Path disk = Files.writeString(home.resolve("disk"), (image + parent).repeat(512));
+    library.checkIn(
+        CheckInRequest.of(disk, image).withDerivedFrom(ImageReference.parse(parent)),
+        Progress.none());
+  }
+
+  @Test
   void tellsEachOwnerOnceOfARunOfPatchAndOfItsStoppedTimer() throws IOException {
     Wiser mailbox = Wiser.create(SMTPServer.port(0).bindAddress(InetAddress.getLoopbackAddress()));
     mailbox.start();

@@ -104,6 +104,22 @@ public record RunSummaries(Workspace workspace) {
     return entries.isEmpty() ? List.of() : workspace.read(catalog -> summaries(catalog, entries));
   }
 
+  /** What the runs in progress have made so far, of the images that the user can see. */
+  public List<ImageReference> unfinished(Instant now) throws IOException {
+    List<Entry> entries = LIST.decode(FILE, ServiceFiles.read(workspace, FILE));
+    entries.removeIf(each -> !now.isBefore(each.due));
+    return workspace.read(catalog -> {
+      List<ImageReference> versions = new ArrayList<>();
+      for (Entry entry : entries) {
+        Image image = catalog.image(entry.version.imageId());
+        if (image != null && workspace.permissions().maySee(image)) {
+          versions.add(new ImageReference(image.name(), Math.toIntExact(entry.version.number())));
+        }
+      }
+      return versions;
+    });
+  }
+
   private List<Summary> summaries(Catalog catalog, List<Entry> entries) throws IOException {
     Principal user = workspace.permissions().principal();
     Map<String, Summary> summaries = new TreeMap<>();
