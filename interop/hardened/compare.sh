@@ -33,6 +33,6 @@ if intarsia ls app@1:/boot | grep -qF "$(sed -n 's|^/boot/\(vmlinuz-.*\)\t-.*|\1
   exit 1
 fi
 
-files_after app@1 "$(cat "$here"/{changes,upgrade,permissions}.sh)" >updated
+files_after app@1 "$(cat "$here/changes.sh" "$here/upgrade.sh" "$here/permissions.sh")" >updated
 diff -a -U0 <(without_known_differences updated) <(without_known_differences patched)
 echo "ok: the patched guest and the one that updated itself agree on $(cut -f1 patched | uniq | wc -l) paths"

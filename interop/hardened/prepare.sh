@@ -16,5 +16,5 @@ exec </dev/null
 intarsia -q init
 intarsia -q checkin "$2/debian.raw" base
 rm "$2/debian.raw"
-intarsia -q edit base --grow 4G --chroot -- sh -c "$(cat "$here"/{base,permissions}.sh)"
+intarsia -q edit base --grow 4G --chroot -- sh -c "$(cat "$here/base.sh" "$here/permissions.sh")"
 intarsia -q edit base --as app --chroot -- sh -c "$(<"$here/app.sh")"
