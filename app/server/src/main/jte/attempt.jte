@@ -27,7 +27,7 @@
 @template.attempt-advisories(title = "Fixed", advisories = evidence.fixed())
 @template.attempt-advisories(title = "Remaining", advisories = evidence.remaining())
 @if(!evidence.newDefaults().isEmpty())
-<h2>New default configuration</h2>
+<h2>New default configuration files</h2>
 <p class="muted">The image keeps its own configuration files. The packages have put their new ones beside them:</p>
 <ul>
 @for(String path : evidence.newDefaults())<li class="name"><code>${Shown.name(path)}</code></li>@endfor

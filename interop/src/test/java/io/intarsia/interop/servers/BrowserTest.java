@@ -3,6 +3,8 @@ package io.intarsia.interop.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.file.FileSource;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchInputs;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.interop.Browser;
 import io.intarsia.interop.Cli;
@@ -11,6 +13,9 @@ import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.EvidenceLog;
+import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BootOutput;
@@ -19,6 +24,7 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.server.PageAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +48,8 @@ class BrowserTest {
   private static final String PASSWORD = "correct horse";
 
   /** Example values for the path parameters that mean the same on every page. */
+  private static final String ATTEMPT = "0123456789abcdef";
+
   private static final Map<String, String> PATH_PARAMETERS =
       Map.of(
           "{image}", "base",
@@ -51,6 +59,7 @@ class BrowserTest {
           "{user}", "anna",
           "{live}", "vm",
           "{run}", RUN,
+          "{attempt}", ATTEMPT,
           "{path...}", "etc/motd");
 
   @TempDir static Path directory;
@@ -74,6 +83,7 @@ class BrowserTest {
     cli.good("checkin", directory.resolve("second"), "base");
     cli.good("clone", "base", "vm");
     backUp(directory.resolve("store"));
+    recordAttempt(directory.resolve("store"));
     System.setProperty(LAUNCHER, "../intarsia"); // the server finds the manual beside it
     server = new Served("serve", cli.store(), "--listen", "127.0.0.1:0");
     browser = new Browser(server.startupField("url"));
@@ -89,6 +99,25 @@ class BrowserTest {
     browser.click("Run gc");
     browser.await("freed");
     job = browser.path();
+  }
+
+  /** Records that {@code patch} has made base@2, with evidence of every kind. */
+  private static void recordAttempt(Path store) throws IOException {
+    var inputs = new PatchInputs(ATTEMPT, "", "", "");
+    var packages = List.of(new PatchEvidence.ChangedPackage("openssl", "3.0.15-1", "3.0.16-1"));
+    var advisories = List.of(new PatchEvidence.KnownAdvisory("TEST-1", "openssl", "HIGH", true));
+    EvidenceLog log = EvidenceLog.of("Setting up openssl ... ".repeat(20));
+    List<String> files = List.of("/etc/ssl/openssl.cnf.dpkg-dist");
+    var evidence =
+        new PatchEvidence(
+            packages, advisories, advisories, files, List.of("a note"), log, log, log);
+    try (Library library = Libraries.open(store)) {
+      ReleaseService releases = LibraryServices.of(library).releases();
+      releases.recordAttempt(
+          "base",
+          new PatchAttempt(inputs, 1, 2, PatchAttempt.Result.RELEASED, "", List.of(), null));
+      releases.recordEvidence("base", ATTEMPT, EvidenceCodec.encode(evidence));
+    }
   }
 
   /** Makes the version base@3 a VM's backup, whose boot test has failed. */

@@ -117,7 +117,7 @@ public final class AttemptReport {
       text.pair(WIDTH, "note", MessageLine.of(note));
     }
     section(text, "Changed packages", evidence.packages().stream().map(AttemptReport::line));
-    section(text, "New default configuration", evidence.newDefaults().stream());
+    section(text, "New default configuration files", evidence.newDefaults().stream());
     section(text, "Fixed advisories", evidence.fixed().stream().map(AttemptReport::line));
     section(text, "Remaining advisories", evidence.remaining().stream().map(AttemptReport::line));
     section(text, "Console", lines(evidence.console()));
