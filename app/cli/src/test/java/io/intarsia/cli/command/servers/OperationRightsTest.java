@@ -921,7 +921,7 @@ class OperationRightsTest {
         user ->
             assertThatThrownBy(
                     () -> user.live.createInCluster("live" + ++counter, SECRET, null, null, true))
-                .hasMessageContaining("only a cluster"));
+                .hasMessageContaining("only in a cluster"));
     addRule(
         READER,
         "LiveImages.createTemporary(String,ImageReference,Integer,Long)",
