@@ -7,7 +7,7 @@ import io.intarsia.store.blob.MemoryBlob;
 import io.intarsia.store.blob.MemoryBlobs;
 import java.io.IOException;
 
-/** Sealed files that exist only in memory. No method reads the store's keys anew for each file. */
+/** Sealed files that exist only in memory. No method rereads the store's keys for each file. */
 public final class SealedBytes {
   private SealedBytes() {}
 
