@@ -324,13 +324,7 @@ class RecoveryLogTest {
 
   @Test
   void logCompactsItselfAndIsReadInParallel() throws IOException {
-    cluster.run(
-        "one",
-        library -> {
-          for (int i = 0; i < 280; i++) {
-            GatedCluster.write("tokens", "text " + i).accept(library);
-          }
-        });
+    cluster.run("one", library -> writeTokens(library, 0, 280));
     List<String> log = cluster.log();
     assertThat(log).hasSizeBetween(10, 40);
 
@@ -348,6 +342,41 @@ class RecoveryLogTest {
     loseAndRepair();
     assertThat(together.getCount()).isZero();
     cluster.run("new", library -> assertThat(GatedCluster.tokens(library)).isEqualTo("text 279"));
+  }
+
+  @Test
+  void commandFinishesASlowCompactionAfterAFailedOne() throws IOException {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    CountDownLatch ending = new CountDownLatch(1);
+    cluster.bucket.gate =
+        request ->
+            !(request.startsWith("PUT ") && request.endsWith(".snapshot"))
+                || (hasFailed.get()
+                    && Waits.untilInterrupted(() -> {
+                      ending.await();
+                      Thread.sleep(Duration.ofSeconds(9)); // longer than a first attempt gets
+                    }));
+    cluster.run("one", library -> writeTokens(library, 0, 280));
+    assertThat(cluster.log()).hasSizeGreaterThan(280);
+
+    hasFailed.set(true);
+    cluster.run(
+        "two",
+        library -> {
+          writeTokens(library, 280, 530);
+          ending.countDown();
+        });
+    assertThat(cluster.log()).hasSizeLessThan(40);
+
+    cluster.bucket.gate = _ -> true;
+    loseAndRepair();
+    cluster.run("new", library -> assertThat(GatedCluster.tokens(library)).isEqualTo("text 529"));
+  }
+
+  private static void writeTokens(Library library, int from, int to) throws IOException {
+    for (int i = from; i < to; i++) {
+      GatedCluster.write("tokens", "text " + i).accept(library);
+    }
   }
 
   @Test

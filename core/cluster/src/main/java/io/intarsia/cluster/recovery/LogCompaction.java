@@ -12,34 +12,47 @@ final class LogCompaction {
   /** A snapshot has all records ever written, so an old store writes one less often. */
   private static final int AGE_DIVISOR = 64;
 
+  /** How long a process that is ending waits for a compaction, unless an earlier one has failed. */
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  /** Without this, commands alone would never finish a snapshot that is large or slow to upload. */
+  private static final Duration OVERDUE_PATIENCE = Duration.ofMinutes(10);
+
   private final Task compact;
-  private volatile @Nullable Thread running;
+  private volatile @Nullable Running running;
+
+  private record Running(Thread thread, Duration patience) {}
 
   LogCompaction(Task compact) {
     this.compact = compact;
   }
 
   /**
-   * Whether the writer of an entry is to compact the log. That selects a single host, and another
-   * one as many entries later if the first fails.
+   * Compacts the log if that falls to the writer of this entry. The number selects a single host,
+   * and another one as many entries later if the first fails.
    */
-  static boolean isDue(String snapshot, String entry) {
+  void startIfDue(String snapshot, String entry) {
     long start = LogNames.number(snapshot);
     long entries = LogNames.number(entry) - start;
-    return entries > 0 && entries % Math.max(MIN_ENTRIES, start / AGE_DIVISOR) == 0;
-  }
-
-  synchronized void start() {
-    Thread earlier = running;
-    if (earlier == null || !earlier.isAlive()) {
-      running = Thread.ofVirtual().name("log-compaction").start(() -> Task.attempt(compact));
+    long interval = Math.max(MIN_ENTRIES, start / AGE_DIVISOR);
+    if (entries > 0 && entries % interval == 0) {
+      start(entries > interval ? OVERDUE_PATIENCE : PATIENCE);
     }
   }
 
-  void await(Duration patience) {
-    Thread thread = running;
-    if (thread != null) {
-      Waits.untilInterrupted(() -> thread.join(patience));
+  private synchronized void start(Duration patience) {
+    Running earlier = running;
+    Thread thread =
+        earlier != null && earlier.thread.isAlive()
+            ? earlier.thread
+            : Thread.ofVirtual().name("log-compaction").start(() -> Task.attempt(compact));
+    running = new Running(thread, patience);
+  }
+
+  void await() {
+    Running last = running;
+    if (last != null) {
+      Waits.untilInterrupted(() -> last.thread.join(last.patience));
     }
   }
 }

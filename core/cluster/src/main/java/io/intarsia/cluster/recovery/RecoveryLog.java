@@ -176,8 +176,8 @@ public final class RecoveryLog {
           bucket.put(
               new LogFolder(bucket, entry.head().store()).object(entry.name()), entry.bytes());
           rows.markSent(entry.name());
-          if (entry.isNew() && LogCompaction.isDue(entry.head().snapshot(), entry.name())) {
-            compaction.start();
+          if (entry.isNew()) {
+            compaction.startIfDue(entry.head().snapshot(), entry.name());
           }
         }
         if (entry == null || entry.isNew()) {
@@ -213,7 +213,7 @@ public final class RecoveryLog {
 
   /** Gives a compaction in the background some time to finish. */
   public void awaitCompaction() {
-    compaction.await(PATIENCE);
+    compaction.await();
   }
 
   /** Whether the bucket has the snapshot and every entry after it. */
