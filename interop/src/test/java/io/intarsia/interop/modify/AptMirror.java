@@ -1,7 +1,9 @@
 package io.intarsia.interop.modify;
 
 import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpContext;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.intarsia.interop.Cli;
@@ -12,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A Debian repository on the loopback interface, and small disks whose real apt uses it. */
@@ -19,6 +22,7 @@ final class AptMirror implements AutoCloseable {
   private final Path directory;
   private final HttpServer server;
   private final HttpContext files;
+  private final List<String> requests = new ArrayList<>();
 
   AptMirror(Path parent) throws IOException {
     directory = Files.createDirectories(parent.resolve("apt").toAbsolutePath());
@@ -27,6 +31,7 @@ final class AptMirror implements AutoCloseable {
         server.createContext(
             "/",
             SimpleFileServer.createFileHandler(Files.createDirectory(directory.resolve("mirror"))));
+    files.getFilters().add(Filter.beforeHandler("records requests", this::record));
     server.start();
     Tool.script(
         directory,
@@ -52,6 +57,21 @@ final class AptMirror implements AutoCloseable {
             return given.equals(password);
           }
         });
+  }
+
+  private synchronized void record(HttpExchange exchange) {
+    boolean isHost = "intarsia".equals(exchange.getRequestHeaders().getFirst("User-Agent"));
+    String path = exchange.getRequestURI().getPath();
+    if (Files.isRegularFile(directory.resolve("mirror" + path))) {
+      requests.add((isHost ? "host " : "") + path.substring(path.lastIndexOf('/') + 1));
+    }
+  }
+
+  /** The files that were requested since the last call; the host's as {@code host NAME}. */
+  synchronized List<String> takeRequests() {
+    List<String> taken = List.copyOf(requests);
+    requests.clear();
+    return taken;
   }
 
   /** For {@code --allow-address}. */
@@ -93,6 +113,20 @@ final class AptMirror implements AutoCloseable {
         directory,
         "to=mirror/dists/%s/main/binary-$(dpkg --print-architecture); mkdir -p $to; cp mirror/Packages $to"
             .formatted(suite));
+  }
+
+  /** Gives a suite a Release file, and those of the packages whose records match a pattern. */
+  void release(String suite, String pattern) {
+    Tool.script(
+        directory,
+        """
+        list=main/binary-$(dpkg --print-architecture)/Packages
+        mkdir -p mirror/dists/%1$s/${list%%/*}; cd mirror/dists/%1$s
+        awk -v RS= -v ORS='\\n\\n' '/%2$s/' ../../Packages >$list
+        printf 'Suite: %1$s\\nDate: %%s\\nSHA256:\\n %%.64s %%s %%s\\n' \\
+          "$(date -Ru)" "$(sha256sum <$list)" $(stat -c %%s $list) $list >Release
+        """
+            .formatted(suite, pattern));
   }
 
   /** Adds {@code linux-image-6.1.0-N-amd64} and {@code linux-image-amd64}, both in version N. */

@@ -23,6 +23,7 @@ import io.intarsia.maintain.backend.BackendOptions;
 import io.intarsia.maintain.bind.Bind;
 import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.Systems;
+import io.intarsia.maintain.update.KnownPlans;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateRequest;
 import io.intarsia.maintain.update.UpdateResult;
@@ -493,7 +494,7 @@ class PackageUpdateTest {
     cli.good("checkin", Files.write(directory.resolve("data"), new byte[1 << 20]), "data");
     try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library)) {
-      PackageUpdate update = new PackageUpdate(systems(library, images));
+      PackageUpdate update = updater(library, images);
       assertThat(update.unsupported(ImageReference.parse("base"))).isEmpty();
       assertThat(update.unsupported(ImageReference.parse("other")).orElseThrow()).contains("apt");
       assertThat(update.unsupported(ImageReference.parse("data")))
@@ -603,6 +604,11 @@ class PackageUpdateTest {
             kind, network, Map.of(), (_, _, _) -> binds, temporary, _ -> {}, _ -> {}));
   }
 
+  private PackageUpdate updater(LibraryServices library, LiveImages images) {
+    var plans = new KnownPlans(directory.resolve("plans"), _ -> new byte[0], /* rechecks= */ true);
+    return new PackageUpdate(systems(library, images), plans);
+  }
+
   private UpdateResult update(String image, boolean proceeds) throws IOException {
     Path temporary = Files.createDirectories(directory.resolve("temporary"));
     UpdateRequest request =
@@ -613,8 +619,7 @@ class PackageUpdateTest {
             timeout);
     try (LibraryServices library = LibraryServices.of(Libraries.open(cli.store()));
         LiveImages images = new LiveImages(library)) {
-      return new PackageUpdate(systems(library, images))
-          .run(ImageReference.parse(image), request, Progress.none());
+      return updater(library, images).run(ImageReference.parse(image), request, Progress.none());
     } finally {
       assertThat(temporary).isEmptyDirectory();
     }

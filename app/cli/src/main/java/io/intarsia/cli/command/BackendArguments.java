@@ -12,10 +12,10 @@ import io.intarsia.maintain.bind.BindSource;
 import io.intarsia.maintain.system.Systems;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
@@ -97,6 +97,11 @@ public final class BackendArguments {
     return AllowAddressOption.spec("They find it at the same address.");
   }
 
+  /** The directory for packages and their lists. */
+  public static Path temporary(Intarsia program) {
+    return Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp"));
+  }
+
   /** Opens systems as these options say. */
   public static Systems systems(
       Intarsia program,
@@ -115,7 +120,7 @@ public final class BackendArguments {
         named.put(parts[0], value);
       }
     }
-    Set<String> told = new HashSet<>();
+    Set<String> told = ConcurrentHashMap.newKeySet();
     return new Systems(
         library,
         images,
@@ -124,7 +129,7 @@ public final class BackendArguments {
             NetworkAccess.of(addresses),
             named,
             binds,
-            Path.of(host.getOrDefault("TMPDIR", "/var/tmp")),
+            temporary(program),
             choice -> {
               if (told.add(choice)) {
                 program.hint(choice);

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Scans one version at a time, all with the same advisories. Records nothing. Not thread-safe. */
+/** Scans one version at a time, all with the same advisories. Records nothing. Thread-safe. */
 public final class VersionScanner implements Closeable {
   private final Intarsia program;
   private final Advisories advisories;
@@ -35,8 +35,8 @@ public final class VersionScanner implements Closeable {
   /**
    * Fails if a feed that this version needs is unavailable. Other versions can still be scanned.
    */
-  public VersionScan scan(LibraryServices library, ImageReference version, FindingFilter filter)
-      throws IOException {
+  public synchronized VersionScan scan(
+      LibraryServices library, ImageReference version, FindingFilter filter) throws IOException {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
@@ -59,7 +59,7 @@ public final class VersionScanner implements Closeable {
   }
 
   /** Like {@link #scan}, but an unavailable feed gives an incomplete scan without findings. */
-  public VersionScan scanDespiteOutage(
+  public synchronized VersionScan scanDespiteOutage(
       LibraryServices library, ImageReference version, FindingFilter filter) throws IOException {
     try {
       return scan(library, version, filter);

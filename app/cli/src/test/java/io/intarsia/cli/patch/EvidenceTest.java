@@ -83,7 +83,7 @@ class EvidenceTest {
         new PatchOptions(
             false, keepsDefault, false, true, ImageOptions.NONE.overriddenBy(List.of(test)));
     return new PatchRun(through, new Family(through), world, options, _ -> {})
-        .run(List.of(BASE))
+        .run(List.of(BASE), 1)
         .getFirst();
   }
 

@@ -131,7 +131,8 @@ class PatchRunTest {
   /** Returns the results in the order of the names. */
   private String patch(PatchOptions options, List<String> images) throws IOException {
     List<PatchOutcome> outcomes =
-        new PatchRun(library, new Family(library), world, options, _ -> {}).run(images.reversed());
+        new PatchRun(library, new Family(library), world, options, _ -> {})
+            .run(images.reversed(), 1);
     for (PatchOutcome outcome : outcomes) {
       seen.add(outcome.result());
       assertThat(String.valueOf(outcome.reason())).doesNotContain("java.");
@@ -328,7 +329,9 @@ class PatchRunTest {
     world.feedProblems = List.of("the feed is stale");
     publish("db");
     PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
-    assertThat(run.run(List.of("db"))).map(PatchOutcome::result).containsExactly(Result.RELEASED);
+    assertThat(run.run(List.of("db"), 1))
+        .map(PatchOutcome::result)
+        .containsExactly(Result.RELEASED);
     assertThat(run.hadFeedProblems()).isTrue();
     assertThat(alerts()).singleElement().asString().contains("db@2", "is stale", "upgrading.md");
 

@@ -46,6 +46,13 @@ public final class WebClient {
     network.preferNextAddress();
   }
 
+  /** The first bytes of a public file, from one request: no redirect, login or retry. */
+  public byte[] readOnce(WebAddress address, int maxBytes) throws IOException {
+    try (Response response = send(address, Map.of("Cache-Control", "max-age=0"), false)) {
+      return response.read(maxBytes);
+    }
+  }
+
   Response get(WebAddress address) throws IOException {
     return get(address, Map.of(), false);
   }

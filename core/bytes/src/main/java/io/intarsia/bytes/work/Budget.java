@@ -171,7 +171,11 @@ public final class Budget {
    * How many more processes with a full base heap would leave a quarter of the available memory.
    */
   public static int spareProcesses() {
-    long bytesEach = BASE_HEAP_BYTES + BASE_HEAP_BYTES / 2;
+    return spareProcesses(BASE_HEAP_BYTES + BASE_HEAP_BYTES / 2);
+  }
+
+  /** The same for processes of this size. */
+  public static int spareProcesses(long bytesEach) {
     return Math.clamp(HostMemory.LOCAL.available() / 4 * 3 / bytesEach, 0, Integer.MAX_VALUE);
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 final class Announcement {
   private final ReleaseService releases;
   private final long run = new SecureRandom().nextLong();
-  private boolean isEmpty = true;
+  private volatile boolean isEmpty = true;
 
   Announcement(ReleaseService releases) {
     this.releases = releases;

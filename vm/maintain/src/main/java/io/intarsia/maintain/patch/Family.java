@@ -11,12 +11,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The ancestry of the images that the user can read, by their default versions. */
 public final class Family {
   private final Library library;
   private final Map<String, ImageSummary> images = new HashMap<>();
-  private final Map<String, List<String>> ancestors = new HashMap<>();
+  private final Map<String, List<String>> ancestors = new ConcurrentHashMap<>();
 
   public Family(Library library) throws IOException {
     this.library = library;

@@ -42,14 +42,16 @@ record Gate(
   /** Scans a version without recording the result. */
   VersionScan scan(ImageReference version) throws IOException {
     VersionScan result = operations.scan(version, options.filter(version.name()));
-    for (String problem : result.feedProblems()) {
-      if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
-        notes.accept(problem);
+    synchronized (feedProblems) {
+      for (String problem : result.feedProblems()) {
+        if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
+          notes.accept(problem);
+        }
       }
+      feedProblems
+          .computeIfAbsent(version.name(), _ -> new TreeSet<>())
+          .addAll(result.feedProblems());
     }
-    feedProblems
-        .computeIfAbsent(version.name(), _ -> new TreeSet<>())
-        .addAll(result.feedProblems());
     return result;
   }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The existing operations that {@code patch} connects. Each new version is a candidate, and is
  * stored together with its step. Only a {@link BadChangeException} says anything against an update.
+ * Several threads call them, each for another image.
  */
 public interface PatchOperations {
   /** The image's latest download, or null if it has none from a source that the user trusts. */

@@ -18,11 +18,13 @@ import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +45,12 @@ public final class PatchRun {
   private final Consumer<String> notes;
   private final Gate gate;
   private final Announcement announcement;
-  private final Map<String, PatchOutcome> outcomes = new LinkedHashMap<>();
+  private final Map<String, PatchOutcome> outcomes = new ConcurrentHashMap<>();
 
   /** The scans of default versions. They share one record, so that an idle night writes little. */
   private final ScanSummary scans = new ScanSummary(List.of());
 
-  private List<OutdatedImage> outdated = List.of();
+  private final Rebasable rebasable;
   private Map<String, String> preserved = Map.of();
 
   public PatchRun(
@@ -62,6 +64,7 @@ public final class PatchRun {
     this.options = options;
     this.notes = notes;
     this.announcement = new Announcement(library.releases());
+    this.rebasable = new Rebasable(library);
     this.gate = new Gate(library, operations, options, notes, new LinkedHashMap<>());
   }
 
@@ -70,19 +73,28 @@ public final class PatchRun {
     return gate.feedProblems().values().stream().anyMatch(problems -> !problems.isEmpty());
   }
 
-  public List<PatchOutcome> run(List<String> images) throws IOException {
-    outdated = library.outdated();
+  /**
+   * Returns the outcomes with parents first, in an order that does not depend on the jobs.
+   *
+   * @param jobs how many images to patch at once
+   */
+  public List<PatchOutcome> run(List<String> images, int jobs) throws IOException {
     preserved = library.releases().preserved();
-    for (String image : family.parentsFirst(images)) {
-      PatchOutcome outcome = patch(image);
-      outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
-    }
+    List<String> order = family.parentsFirst(images);
+    Jobs.run(
+        order,
+        family::ancestors,
+        jobs,
+        image -> {
+          PatchOutcome outcome = patch(image);
+          outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
+        });
     if (!options.isDryRun()) {
       announcement.finish();
       scans.report(library, "", notes);
       reportFeeds();
     }
-    return List.copyOf(outcomes.values());
+    return order.stream().map(outcomes::get).toList();
   }
 
   /** Raises or ends the alerts about feeds. Unlike a failure, they block no descendants. */
@@ -126,7 +138,9 @@ public final class PatchRun {
       }
       attempt = new Attempt(library, from);
       VersionScan scan = gate.of(image).scan(from);
-      scans.add(scan);
+      synchronized (scans) {
+        scans.add(scan);
+      }
       attempt.evidence().scannedDefault(scan);
       before = scan.counts();
       verdict = decide(current, attempt);
@@ -232,7 +246,11 @@ public final class PatchRun {
 
   private Verdict followParent(VersionSummary current, Attempt attempt, List<String> ancestors)
       throws IOException {
-    OutdatedImage entry = outdatedEntry(current, ancestors);
+    List<ImageReference> defaults = new ArrayList<>(List.of(current.reference()));
+    for (String ancestor : ancestors) {
+      defaults.add(defaultOf(ancestor).reference());
+    }
+    OutdatedImage entry = rebasable.find(defaults);
     if (entry == null) {
       return update(current, attempt, null);
     }
@@ -244,17 +262,6 @@ public final class PatchRun {
         ? update(current, attempt, base.reference())
         : Verdict.without(
             Result.BLOCKED, "its base " + base.reference() + " is not a released version");
-  }
-
-  /** The list covers all images, so it is read again only if this family has changed. */
-  private @Nullable OutdatedImage outdatedEntry(VersionSummary current, List<String> ancestors)
-      throws IOException {
-    boolean hasChanged = !current.reference().equals(family.start(current.image()));
-    for (String ancestor : ancestors) {
-      hasChanged |= !defaultOf(ancestor).reference().equals(family.start(ancestor));
-    }
-    return (hasChanged ? library.outdated() : outdated)
-        .stream().filter(each -> each.image().equals(current.image())).findAny().orElse(null);
   }
 
   private static String obstacle(OutdatedImage image) {

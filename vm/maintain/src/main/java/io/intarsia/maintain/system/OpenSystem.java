@@ -11,6 +11,7 @@ import io.intarsia.maintain.agent.Program;
 import io.intarsia.maintain.agent.UserStreams;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.bind.Bind;
+import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.PartUsage;
 import java.io.Closeable;
@@ -37,16 +38,22 @@ public final class OpenSystem implements AutoCloseable {
   private final SystemMounts mounts;
   private final Chroot chroot;
   private final List<Unexamined> unexamined;
+  private final Sharing sharing;
   private final Instant opened = Instant.now();
   private long initialWrites;
   private BootCheck menu = BootCheck.NONE;
+
+  /** The cache from which the system may take packages. Only a trusted one may add to it. */
+  record Sharing(PackageCache cache, boolean isTrusted) {}
 
   private OpenSystem(
       Backend backend,
       PartUsage usage,
       SystemMounts mounts,
       Chroot chroot,
-      List<Unexamined> unexamined) {
+      List<Unexamined> unexamined,
+      Sharing sharing) {
+    this.sharing = sharing;
     this.backend = backend;
     this.usage = usage;
     this.mounts = mounts;
@@ -61,9 +68,10 @@ public final class OpenSystem implements AutoCloseable {
       SystemMounts mounts,
       Chroot chroot,
       StoredVersion version,
-      List<Unexamined> unexamined)
+      List<Unexamined> unexamined,
+      Sharing sharing)
       throws IOException {
-    OpenSystem system = new OpenSystem(backend, disk.usage(), mounts, chroot, unexamined);
+    OpenSystem system = new OpenSystem(backend, disk.usage(), mounts, chroot, unexamined, sharing);
     try {
       mounts.mount(version);
       mounts.sync();
@@ -84,6 +92,10 @@ public final class OpenSystem implements AutoCloseable {
   /** For tools that work on the mounted file systems. */
   public Backend backend() {
     return backend;
+  }
+
+  Sharing sharing() {
+    return sharing;
   }
 
   public List<String> notes() {

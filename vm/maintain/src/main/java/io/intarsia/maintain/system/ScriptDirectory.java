@@ -4,20 +4,26 @@ import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.agent.CapturedStreams;
 import io.intarsia.maintain.agent.LastLines;
+import io.intarsia.maintain.backend.Backend;
+import io.intarsia.maintain.cache.Downloads;
+import io.intarsia.maintain.cache.PackageCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A private host directory from which scripts run inside an opened system. They can read {@link
- * #files} at {@code /run/packages}, and write to {@code /run/cache}, which the host never reads.
+ * #files} at {@code /run/packages}, and write to {@code /run/cache}, which the host reads only
+ * through the agent.
  */
 public final class ScriptDirectory implements AutoCloseable {
   private static final Map<String, String> VARIABLES =
@@ -43,10 +49,29 @@ public final class ScriptDirectory implements AutoCloseable {
     return path.resolve("packages");
   }
 
+  public PackageCache cache() {
+    return system.sharing().cache();
+  }
+
+  /** The lists and packages in {@code /run/cache}, for the sources that the system has now. */
+  public Downloads downloads() throws IOException {
+    return new Downloads(
+        cache(), system.backend(), system.files(), path, system.sharing().isTrusted());
+  }
+
+  /** A regular file below {@code /run/cache}; null if there is none, or it is too large. */
+  public @Nullable String readCache(String file, int maxBytes) throws IOException {
+    Backend backend = system.backend();
+    return file.contains("../")
+        ? null
+        : backend.agent().ownFiles().read(backend.share(path) + "/cache/" + file, maxBytes);
+  }
+
   /** Adds a script from the resources of a class's package. */
   public void add(Class<?> owner, String script) throws IOException {
     try (InputStream in = owner.getResourceAsStream(script)) {
-      Files.copy(Objects.requireNonNull(in), files().resolve(script));
+      Files.copy(
+          Objects.requireNonNull(in), files().resolve(script), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

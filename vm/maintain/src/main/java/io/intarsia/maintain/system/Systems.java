@@ -18,6 +18,7 @@ import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.backend.BackendOptions;
 import io.intarsia.maintain.bind.Bind;
 import io.intarsia.maintain.bind.Secrets;
+import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.Part;
 import io.intarsia.maintain.disk.PartUsage;
@@ -36,17 +37,22 @@ public record Systems(
     LiveImages images,
     BackendOptions options,
     ProgramLog log,
-    VersionTrust trust) {
+    VersionTrust trust,
+    PackageCache cache) {
   public Systems(LibraryServices library, LiveImages images, BackendOptions options) {
-    this(library, images, options, ProgramLog.NONE, VersionTrust.ADMINISTRATOR);
+    this(library, images, options, ProgramLog.NONE, VersionTrust.ADMINISTRATOR, PackageCache.NONE);
   }
 
   public Systems withLog(ProgramLog other) {
-    return new Systems(library, images, options, other, trust);
+    return new Systems(library, images, options, other, trust, cache);
   }
 
   public Systems withTrust(VersionTrust other) {
-    return new Systems(library, images, options, log, other);
+    return new Systems(library, images, options, log, other, cache);
+  }
+
+  public Systems withCache(PackageCache other) {
+    return new Systems(library, images, options, log, trust, other);
   }
 
   /**
@@ -97,21 +103,27 @@ public record Systems(
       Bind.requireSmall(binds);
       Secrets secrets = Secrets.of(binds);
       LiveDisk disk = new LiveDisk(images, live, parts, new PartUsage(secrets.onDisk()));
-      Backend backend = start(disk, scope.runsPrograms, scope.merged);
+      String distrust = beginEdit(disk, scope.merged);
+      Backend backend = Backends.open(disk, base.name(), distrust, options, scope.runsPrograms);
       SystemMounts mounts = new SystemMounts(backend, disk, plan);
       Chroot chroot =
           new Chroot(backend, mounts, options.variables(), () -> architecture(version), log);
       chroot.bind(binds, secrets.inOutput());
-      return OpenSystem.mount(backend, disk, mounts, chroot, stored, unexamined);
+      // Whatever is fetched with a bind's passwords stays with its image.
+      var sharing =
+          new OpenSystem.Sharing(binds.isEmpty() ? cache : PackageCache.NONE, distrust == null);
+      return OpenSystem.mount(backend, disk, mounts, chroot, stored, unexamined, sharing);
     }
   }
 
   /** A back end for tools that work on some parts without mounting them. */
   public Backend openParts(LiveDisk disk) throws IOException {
-    return start(disk, false, List.of());
+    return Backends.open(
+        disk, base(disk.live()).name(), beginEdit(disk, List.of()), options, false);
   }
 
-  private Backend start(LiveDisk disk, boolean runsPrograms, List<ImageReference> merged)
+  /** Returns why the disk is not trusted, or null. */
+  private @Nullable String beginEdit(LiveDisk disk, List<ImageReference> merged)
       throws IOException {
     images.beginEdit(disk.live(), trust, merged.toArray(ImageReference[]::new));
     String distrust = images.distrust(disk.live());
@@ -119,7 +131,7 @@ public record Systems(
       String reason = library.distrust(other);
       distrust = reason == null ? distrust : other + " is merged into it, and " + reason;
     }
-    return Backends.open(disk, base(disk.live()).name(), distrust, options, runsPrograms);
+    return distrust;
   }
 
   private LiveRecord.Base base(String live) throws IOException {

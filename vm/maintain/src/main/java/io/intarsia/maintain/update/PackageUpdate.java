@@ -1,5 +1,6 @@
 package io.intarsia.maintain.update;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
@@ -13,6 +14,7 @@ import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.backend.BackendOptions;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
@@ -29,6 +31,7 @@ import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +40,10 @@ public final class PackageUpdate {
   private final Systems systems;
   private final LibraryServices library;
   private final LiveImages images;
+  private final KnownPlans plans;
 
-  public PackageUpdate(Systems systems) {
+  public PackageUpdate(Systems systems, KnownPlans plans) {
+    this.plans = plans;
     this.systems = systems;
     this.library = systems.library();
     this.images = systems.images();
@@ -84,12 +89,59 @@ public final class PackageUpdate {
 
   /**
    * Adds the updated system as the next version of its image. The changes that it has lost are
-   * recorded as its conflicts, so the caller should hold it back until it has looked at them.
+   * recorded as its conflicts, so the caller should hold it back until it has looked at them. The
+   * version is not mounted if an earlier check still holds, and nothing is to be installed.
    *
    * @throws LibraryException if the package manager fails. The first line of the message is the
    *     reason, and any others are from the package manager's output
    */
   public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
+      throws IOException {
+    String settings = settings(version, request);
+    UpdatePlan known =
+        settings == null ? null : plans.find(id(version) + settings, isTrusted(version));
+    if (known == null
+        || !known.agreesWith(request.isWithdrawn())
+        || commit(known, request) != null) {
+      return mountAndRun(version, request, settings, progress);
+    }
+    known.values("warn").forEach(warning -> progress.note(version + ": " + warning));
+    return new UpdateResult(known.pending(), known.omissions(), null);
+  }
+
+  /** What a plan depends on besides the version and its repositories; null if it has binds. */
+  private @Nullable String settings(ImageReference version, UpdateRequest request)
+      throws IOException {
+    BackendOptions options = systems.options();
+    if (!options.binds().of(version, List.of(), systems.trust()).isEmpty()) {
+      return null;
+    }
+    return List.of(
+            request.isSecurityOnly(),
+            new TreeMap<>(options.variables()),
+            new TreeMap<>(options.network().proxyVariables()),
+            options.network().allowed(),
+            UpdateScript.code())
+        .toString();
+  }
+
+  private boolean isTrusted(ImageReference version) throws IOException {
+    return library.distrust(version) == null;
+  }
+
+  private String id(ImageReference version) throws IOException {
+    return library.show(version).summary().id();
+  }
+
+  private void save(ImageReference version, @Nullable String settings, UpdatePlan plan)
+      throws IOException {
+    if (settings != null) {
+      plans.save(id(version) + settings, plan, isTrusted(version));
+    }
+  }
+
+  private UpdateResult mountAndRun(
+      ImageReference version, UpdateRequest request, @Nullable String settings, Progress progress)
       throws IOException {
     NextVersion next = NextVersion.begin(library, images, library.show(version).summary().image());
     String manager = manager(version);
@@ -98,29 +150,45 @@ public final class PackageUpdate {
         TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
       BootGuard guard = BootGuard.of(images, live);
       OpenSystem system = systems.open(live.name(), Systems.Scope.forPackages());
-      UpdateScript script;
+      UpdatePlan plan;
+      UpdatePlan remaining;
       ChangeAccount account;
       CommitRequest commit;
       try (system;
           ScriptDirectory directory = new ScriptDirectory(system, request.timeout())) {
-        system.notes().forEach(warn);
         HiddenFiles hidden = new HiddenFiles(system);
         AdditionalModules modules = new AdditionalModules(system.files());
         HostKeys hostKeys = new HostKeys(system.files());
-        script =
+        UpdateScript script =
             new UpdateScript(
-                directory, new PackageFailure(next.image(), manager, system::hasMounted), warn);
-        commit = plan(version, script, request, progress);
+                directory, new PackageFailure(next.image(), manager, system::hasMounted), request);
+        List<String> notes = system.notes().stream().map(note -> "warn " + note).toList();
+        system.notes().forEach(warn);
+        progress.begin("checking " + version + " for updates", -1);
+        plan = script.plan();
+        progress.end();
+        plan.values("warn").forEach(warn);
+        save(version, settings, plan.with(notes));
+        commit = commit(plan, request);
         if (commit == null) {
-          return new UpdateResult(script.pending(), script.omissions(), null);
+          return new UpdateResult(plan.pending(), plan.omissions(), null);
         }
         account = ChangeAccount.ofUpdate(library, trees, version);
         account.unlock(system.files());
-        if (!install(version, script, progress)) {
-          return new UpdateResult(script.pending(), script.omissions(), null);
+        progress.begin("installing updates in " + version, -1);
+        UpdatePlan upgrade = script.upgrade(plan);
+        progress.end();
+        upgrade.values("warn").forEach(warn);
+        plan = plan.with(upgrade.lines());
+        if (plan.pending().isEmpty()) {
+          return new UpdateResult(List.of(), plan.omissions(), null);
         }
-        List<String> names = script.pending().stream().map(each -> each.split(" ", 2)[0]).toList();
+        List<String> names = plan.pending().stream().map(each -> each.split(" ", 2)[0]).toList();
         account.restore(system.files(), names, warn);
+        remaining =
+            settings != null && plan.isRepeatable()
+                ? planAgain(script).with(notes)
+                : UpdatePlan.UNKNOWN;
         hostKeys.restore(warn);
         hidden.requireUnchanged();
         modules.requireInNewKernels(null);
@@ -133,17 +201,28 @@ public final class PackageUpdate {
       guard.requireStillBootable();
       CheckInResult result = next.commit(live, commit, progress);
       if (result != null) {
-        recordConflicts(account, result, warn);
+        ImageReference created = new ImageReference(result.image(), result.version());
+        recordConflicts(account, created, warn);
+        save(created, settings, remaining);
         result.notes().forEach(warn);
         new NewIdentity(library).warnings(result).forEach(progress::note);
       }
-      return new UpdateResult(script.pending(), script.omissions(), result);
+      return new UpdateResult(plan.pending(), plan.omissions(), result);
     }
   }
 
-  private void recordConflicts(ChangeAccount account, CheckInResult result, Consumer<String> warn)
+  /** Spares the next run a mount. If it fails, that run finds out why. */
+  private static UpdatePlan planAgain(UpdateScript script) throws IOException {
+    try {
+      return script.planAgain();
+    } catch (LibraryException e) {
+      DebugLog.ignored("cannot check an updated system", e);
+      return UpdatePlan.UNKNOWN;
+    }
+  }
+
+  private void recordConflicts(ChangeAccount account, ImageReference created, Consumer<String> warn)
       throws IOException {
-    ImageReference created = new ImageReference(result.image(), result.version());
     List<String> open = Conflict.openPaths(account.check(created, warn));
     if (!open.isEmpty()) {
       library
@@ -153,23 +232,9 @@ public final class PackageUpdate {
   }
 
   /** Returns null if nothing is to be installed. */
-  private static @Nullable CommitRequest plan(
-      ImageReference version, UpdateScript script, UpdateRequest request, Progress progress)
+  private static @Nullable CommitRequest commit(UpdatePlan plan, UpdateRequest request)
       throws IOException {
-    progress.begin("checking " + version + " for updates", -1);
-    script.plan(request.isWithdrawn(), request.isSecurityOnly());
-    progress.end();
-    return script.pending().isEmpty()
-        ? null
-        : request.commit().apply(script.pending()).orElse(null);
-  }
-
-  /** Returns whether any package was changed. */
-  private static boolean install(ImageReference version, UpdateScript script, Progress progress)
-      throws IOException {
-    progress.begin("installing updates in " + version, -1);
-    script.upgrade();
-    progress.end();
-    return !script.pending().isEmpty();
+    List<String> pending = plan.pending();
+    return pending.isEmpty() ? null : request.commit().apply(pending).orElse(null);
   }
 }

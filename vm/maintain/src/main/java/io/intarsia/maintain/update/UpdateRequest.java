@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param isWithdrawn whether a {@code NAME VERSION} must not be installed
  * @param isSecurityOnly whether to install only security updates, and what they need
  * @param commit gets the {@linkplain UpdateResult#pending pending changes}, if there are any, and
- *     returns how to store them, or nothing to decline them
+ *     returns how to store them, or nothing to decline them. It may be asked twice
  * @param timeout for finding the updates, and again for installing them; at least a second
  */
 public record UpdateRequest(

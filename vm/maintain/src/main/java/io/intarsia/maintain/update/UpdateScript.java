@@ -1,64 +1,93 @@
 package io.intarsia.maintain.update;
 
-import io.intarsia.catalog.Omission;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.status.ShortList;
+import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.cache.Downloads;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.dpkg.DpkgUpgrade;
 import io.intarsia.maintain.rebase.packages.PackageFailure;
 import io.intarsia.maintain.rebase.rpm.RpmUpgrade;
 import io.intarsia.maintain.system.ScriptDirectory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@code update.sh} in an image, and collects what it reports. */
 final class UpdateScript {
   private static final String SCRIPT = "update.sh";
-  private static final String REMOVED = " removed";
+  private static final String INSTALL_FAILED =
+      "the image's package manager could not install the updates";
+  private static final int MAX_INDEXES = 200;
 
   private final ScriptDirectory directory;
   private final String functions;
   private final PackageFailure failure;
-  private final Consumer<String> warnings;
-  private final Set<String> pending = new TreeSet<>();
-  private final Set<String> withdrawn = new TreeSet<>();
-  private final List<Omission> omissions = new ArrayList<>();
+  private final Predicate<String> isWithdrawn;
+  private final Downloads downloads;
+  private @Nullable String sources;
 
-  UpdateScript(ScriptDirectory directory, PackageFailure failure, Consumer<String> warnings)
+  UpdateScript(ScriptDirectory directory, PackageFailure failure, UpdateRequest request)
       throws IOException {
     this.directory = directory;
     this.functions = failure.manager().equals("apt") ? "apt.sh" : "dnf.sh";
     this.failure = failure;
-    this.warnings = warnings;
+    this.isWithdrawn = request.isWithdrawn();
+    this.downloads = directory.downloads();
+    this.sources = downloads.sources();
     directory.add(UpdateScript.class, SCRIPT);
     directory.add(UpdateScript.class, functions);
     directory.add(DpkgUpgrade.class, "apt-unattended.sh");
     directory.add(BootUpdate.class, "generate.sh");
     directory.add(RpmUpgrade.class, "rpm-boot.sh");
+    if (request.isSecurityOnly()) {
+      Files.createFile(directory.files().resolve("security"));
+    }
+  }
+
+  /** The scripts that plan, since another release may plan differently. */
+  static String code() throws IOException {
+    StringBuilder code = new StringBuilder();
+    for (String script : List.of(SCRIPT, "apt.sh", "dnf.sh")) {
+      try (InputStream in = UpdateScript.class.getResourceAsStream(script)) {
+        code.append(RawText.of(Objects.requireNonNull(in).readAllBytes()));
+      }
+    }
+    return code.toString();
+  }
+
+  UpdatePlan plan() throws IOException {
+    return downloads.withLists(this::planWithoutWithdrawn);
+  }
+
+  /** What the next check would find in the updated system. */
+  UpdatePlan planAgain() throws IOException {
+    String before = sources;
+    sources = directory.downloads().sources();
+    if (sources == null || !sources.equals(before)) {
+      Files.createFile(directory.files().resolve("stale"));
+    }
+    return planWithoutWithdrawn();
   }
 
   /** Plans again without each withdrawn version, because an older one may then take its place. */
-  void plan(Predicate<String> isWithdrawn, boolean isSecurityOnly) throws IOException {
-    if (isSecurityOnly) {
-      Files.createFile(directory.files().resolve("security"));
-    }
+  private UpdatePlan planWithoutWithdrawn() throws IOException {
+    Set<String> withdrawn = new TreeSet<>();
     while (true) {
-      pending.clear();
-      omissions.clear();
       Files.write(directory.files().resolve("withdrawn"), withdrawn);
-      run("plan", "the image's package manager could not check for updates");
-      List<String> found =
-          pending.stream()
-              .filter(each -> !each.endsWith(REMOVED) && isWithdrawn.test(each))
-              .toList();
+      UpdatePlan plan = run("plan", "the image's package manager could not check for updates");
+      List<String> found = plan.values("install").stream().filter(isWithdrawn).toList();
       if (found.isEmpty()) {
-        return;
+        return plan.with(withdrawn.stream().map(each -> "withdrawn " + each).toList())
+            .with(indexes(plan.values("list")));
       }
       if (!withdrawn.addAll(found)) {
         throw new LibraryException(
@@ -69,41 +98,52 @@ final class UpdateScript {
     }
   }
 
-  void upgrade() throws IOException {
-    run("upgrade", "the image's package manager could not install the updates");
+  /** The lines for the state of all repositories; none if that of one is unknown. */
+  private List<String> indexes(List<String> reported) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String each : new TreeSet<>(reported)) {
+      RepositoryIndex index = lines.size() < MAX_INDEXES ? index(each.split(" ", 2)) : null;
+      if (index == null) {
+        return List.of();
+      }
+      lines.add("index " + index.digest() + " " + index.name());
+    }
+    return lines;
   }
 
-  List<String> pending() {
-    return List.copyOf(pending);
+  private @Nullable RepositoryIndex index(String[] fileAndUrl) throws IOException {
+    String file = fileAndUrl[0];
+    String url = fileAndUrl[fileAndUrl.length - 1];
+    if (url.matches("(file|copy):.*")) {
+      return RepositoryIndex.LOCAL;
+    }
+    boolean isPublic = url.matches("https?://[^@]*");
+    String content =
+        isPublic || sources != null ? directory.readCache(file, RepositoryIndex.MAX_BYTES) : null;
+    return content == null ? null : RepositoryIndex.of(isPublic ? url : sources + file, content);
   }
 
-  List<Omission> omissions() {
-    List<Omission> all = new ArrayList<>(omissions);
-    withdrawn.forEach(each -> all.add(new Omission(Omission.Cause.WITHDRAWN, each)));
-    return all;
+  /** Returns what the upgrade has reported. */
+  UpdatePlan upgrade(UpdatePlan plan) throws IOException {
+    Set<String> names =
+        plan.values("install").stream()
+            .map(each -> each.split("[: ]", 2)[0])
+            .collect(Collectors.toSet());
+    downloads.withPackages(names, () -> run("download", INSTALL_FAILED));
+    return run("upgrade", INSTALL_FAILED);
   }
 
-  private void run(String task, String summary) throws IOException {
+  private UpdatePlan run(String task, String summary) throws IOException {
     if (directory.runSilently(SCRIPT, List.of(functions, task)) != 0) {
       throw failure.explain(summary, directory.errors());
     }
-    directory.output().lines().forEach(this::read);
-  }
-
-  private void read(String line) {
-    String[] fields = line.replaceAll("\\p{Cc}", " ").split(" ", 2);
-    String value = fields[fields.length - 1];
-    switch (fields[0]) {
-      case "install" -> pending.add(value);
-      case "remove" -> pending.add(value + REMOVED);
-      case "keep" -> omissions.add(new Omission(Omission.Cause.KEPT_BACK, value));
-      case "frozen" -> omissions.add(new Omission(Omission.Cause.FROZEN, value));
-      case "unreachable" ->
-          omissions.add(new Omission(Omission.Cause.UNREACHABLE, directory.masked(value)));
-      case "snap" -> omissions.add(new Omission(Omission.Cause.SNAP, value));
-      case "warn" -> warnings.accept(directory.masked(value));
-      case "unchanged" -> pending.clear();
-      default -> {}
-    }
+    return new UpdatePlan(
+        directory
+            .output()
+            .lines()
+            .map(line -> line.replaceAll("\\p{Cc}", " "))
+            .filter(line -> !line.matches("(index|withdrawn) .*"))
+            .map(line -> line.matches("(unreachable|warn) .*") ? directory.masked(line) : line)
+            .toList());
   }
 }

@@ -1,5 +1,5 @@
 # The functions of update.sh for apt.
-# shellcheck shell=sh disable=SC2046,SC2086,SC2154
+# shellcheck shell=sh disable=SC2046,SC2086,SC2154,SC2295
 # shellcheck source=../rebase/dpkg/apt-unattended.sh
 . /run/packages/apt-unattended.sh
 {
@@ -86,11 +86,16 @@ plan_kernels() {
   sed 's/^/remove /' kernels >&3
 }
 
-# Prints the packages that have a newer candidate, which the plan does not install, unless they are held.
-kept_back() {
+# Writes NAME OLD NEW for each package whose candidate is not the installed version.
+find_newer() {
   apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
-  sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' candidates | while read -r name old new; do
-    if test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan ||
+  sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/d;/^[^ ]* \([^ ]*\) \1$/!p;}' candidates >newer
+}
+
+# Prints those of them that the plan does not install, unless they are held.
+kept_back() {
+  while read -r name _ new; do
+    if grep -qxF -e "install $name $new" -e "remove $name" plan ||
       grep -qxF "${name%:*}" held || { test -n "$security" && ! grep -qxF "$name" insecure; }; then
       continue
     elif apt-cache -c /run/apt.conf show "$name=$new" | grep -qE '^Phased-Update-Percentage: [0-9]{1,2}$'; then
@@ -98,7 +103,7 @@ kept_back() {
     else
       echo "keep $name"
     fi
-  done
+  done <newer
 }
 
 # Prints the sources that have a list, or with --no-release-info all of them.
@@ -108,20 +113,12 @@ sources() {
     sed -E 's, \.?/?$,,'
 }
 
-# Without a preferred source, apt would take the packages of one that the system has ranked lower.
-# Ubuntu's own pins only rank later updates of the same release higher.
-ranks_sources() {
-  apt-config dump APT::Default-Release | grep -q '"..*"' ||
-    grep -rqsiE --exclude='ubuntu-pro-*' '^Pin: *(release|origin)' /etc/apt/preferences /etc/apt/preferences.d
-}
-
 # Excludes the planned versions that no security update needs, and plans again. A package has a
 # security update if a suite such as bookworm-security or buster/updates has a newer version.
 plan_security() {
   suite='^ +-?[0-9]+ [^ ]+ [^ ]*(-security|/updates)(/[^ ]*)? '
   apt-cache -c /run/apt.conf policy | grep -qE "$suite" || test -s unreachable ||
     { echo "--security needs a source with a suite such as bookworm-security, but the image has none" && return 1; }
-  apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
   sed -En "/^[^ ]/{s/:\$//;h;}; /^ [*]{3} /{s/.*//;h;}; \\,$suite,{g;/./p;}" candidates >insecure
   simulate needed install $(sed -n 's/^install \([^ ]*\) .*/\1/p' plan | grep -xFf insecure) || return
   # Without the newest version of a package, apt may choose one in between.
@@ -133,10 +130,44 @@ plan_security() {
   done
 }
 
+# Whether the system may get other files from a URL than the host does.
+is_private() { # URL
+  site=${1#*://} && site=${site%%[:/]*}
+  apt-config dump Acquire | grep -i proxy | grep -qviE '"(direct|false)?";$' ||
+    grep -rsF "$site" /etc/apt/auth.conf /etc/apt/auth.conf.d | grep -q . ||
+    grep -sv localhost /etc/hosts | grep -qwF "$site"
+}
+
+# Reports the Release file of each source, even of one that has no packages yet, or else its Packages.
+indexes() {
+  # shellcheck disable=SC2016
+  apt-get -c /run/apt.conf indextargets --no-release-info --format '$(BASE_URI) $(METAKEY) $(FILENAME)' \
+    'Created-By: Packages' >targets || return
+  while read -r base name file; do
+    file=${file#/run/cache/}
+    stem=${file%$(echo "/$name" | sed 's,/[^/]*,_*,g')}
+    for release in Release InRelease; do
+      test ! -e "${stem}_$release" || { file=${stem}_$release && name=$release; }
+    done
+    case $base in
+      file:* | copy:*) echo "list - $base" && continue ;;
+      mirror+file:*)
+        mirrors=${base#*:} && mirrors=${mirrors%/dists/*}
+        test "$(grep -sc '^[^#]' "$mirrors")" != 1 ||
+          base=$(sed -En '/^[^#]/s,/?([[:space:]].*)?$,,p' "$mirrors")/dists/${base#*/dists/}
+        ;;
+    esac
+    case $file in
+      *Release | *Packages) is_private "$base" && echo "list $file" || echo "list $file $base$name" ;;
+      *) echo "list $file" ;;
+    esac
+  done <targets
+}
+
 plan() {
   : >unwanted
   apply_pins
-  if ! refresh; then
+  if ! fetch_lists; then
     sources >reachable
     sources --no-release-info | grep -vxFf reachable >unreachable || return
     sed 's/^/unreachable /' unreachable >&3
@@ -146,13 +177,17 @@ plan() {
   test -e "$1" || test -s unreachable || { echo 'the image has no package sources' && return 1; }
   # An update that would remove a package that the user asked for is kept back.
   method=dist-upgrade
-  if ! simulate plan $method || removes_manual; then
+  find_newer || return
+  if test ! -s newer; then
+    : >plan # without apt's solver, which is slow
+  elif ! simulate plan $method || removes_manual; then
     method='upgrade --with-new-pkgs'
     simulate plan $method || return
   fi
   echo "$method" >method
-  test -z "$security" || plan_security || return
-  cat plan >&3 && plan_kernels && kept_back >&3
+  test -z "$security" || { plan_security && find_newer; } || return
+  cat plan >&3 && plan_kernels && kept_back >&3 || return
+  indexes >&3 || true
 }
 
 # Installs GRUB where its packages have not: on an unknown disk, and in EFI/BOOT.
@@ -166,6 +201,10 @@ install_loaders() {
     sh /run/packages/generate.sh "loader $directory $esp" >warnings || return
     sed 's/^/warn /' warnings >&3
   done
+}
+
+download() {
+  cd archives && apt -o APT::Sandbox::User=root download $(sed -n 's/^install \(.*\) /\1=/p' ../plan) 3>&-
 }
 
 upgrade() {

@@ -105,7 +105,7 @@ superseded() {
 }
 
 plan() {
-  run makecache || probe >reachable || return
+  test -e fetched && test ! -e /run/packages/stale || { run makecache && : >fetched; } || probe >reachable || return
   sed 's/^/unreachable /' unreachable >&3
   # Without a preferred repository, dnf would take the packages of one with a lower priority.
   if test -s unreachable && { test ! -s reachable || grep -rqsE '^priority *=' /etc/yum.repos.d; }; then
@@ -126,6 +126,11 @@ plan() {
   sed 's/ .*//' allowed >names
   sed 's/ .*//' wanted | grep -vxFf names | report keep
   test -z "$frozen" || beyond_frozen
+  printf 'list %s\n' dnf/*/repodata/repomd.xml >&3
+}
+
+download() {
+  run --setopt=keepcache=1 upgrade --downloadonly $security
 }
 
 upgrade() {

@@ -1,5 +1,6 @@
-# Updates a system from its own repositories. The script $1 defines the functions plan, upgrade and
-# installed. The task $2 is plan, and then upgrade; the working directory is kept in between.
+# Updates a system from its own repositories. The script $1 defines the functions plan, download,
+# upgrade and installed. The tasks in $2 are the first three; the working directory is kept in between.
+# No lists are fetched if it has the file 'fetched', unless /run/packages/stale exists.
 # /run/packages/withdrawn lists what must not be installed, one per line: NAME VERSION.
 # If /run/packages/security exists, only security updates and what they need are installed or reported.
 #
@@ -9,6 +10,7 @@
 #   keep NAME             it has an update that is not installed, although it is not held
 #   frozen NAME           it has one in a later version of the repository
 #   unreachable SOURCE    the plan was made without this repository
+#   list FILE [URL]       this file in the working directory changes whenever its repository does
 #   snap NAME
 #   warn TEXT
 #   unchanged             the upgrade has changed no package
@@ -23,6 +25,8 @@ if test "$2" = plan; then
     test ! -e "$snap" || { snap=${snap##*/} && echo "snap ${snap%_*}" >&3; }
   done
   plan
+elif test "$2" = download; then
+  download
 else
   before=$(installed)
   upgrade || exit

@@ -5,6 +5,8 @@ import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.cli.command.BootArtifacts;
 import io.intarsia.cli.command.images.LastDownload;
@@ -18,6 +20,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
@@ -33,6 +36,7 @@ import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
+import io.intarsia.maintain.update.KnownPlans;
 import io.intarsia.maintain.update.PackageUpdate;
 import io.intarsia.maintain.update.UpdateCommand;
 import io.intarsia.maintain.update.UpdateRequest;
@@ -45,10 +49,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +66,44 @@ final class HostPatchOperations implements PatchOperations {
   private final Systems systems;
   private final VersionScanner scanner;
   private final Duration bootTimeout;
-  private final Set<String> warned = new HashSet<>();
+  private final KnownPlans plans;
+  private final Progress progress;
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+  /** A guest that waits for processors could miss its deadlines. */
+  private final Semaphore bootSlots = new Semaphore(Math.max(1, Budget.threadLimit() / 2), true);
 
   HostPatchOperations(
-      Intarsia program, Systems systems, VersionScanner scanner, Duration bootTimeout) {
+      Intarsia program,
+      Systems systems,
+      VersionScanner scanner,
+      KnownPlans plans,
+      Duration bootTimeout,
+      int jobs) {
+    this.plans = plans;
+    this.progress = jobs == 1 ? program.progress() : new NotesOnly(program::note);
     this.program = program;
     this.library = systems.library();
     this.systems = systems;
     this.scanner = scanner;
     this.bootTimeout = bootTimeout;
+  }
+
+  /** The steps of several images cannot share a progress line. */
+  private record NotesOnly(Consumer<String> notes) implements Progress {
+    @Override
+    public void begin(String what, long totalBytes) {}
+
+    @Override
+    public void advance(long bytes) {}
+
+    @Override
+    public void end() {}
+
+    @Override
+    public void note(String text) {
+      notes.accept(text);
+    }
   }
 
   @Override
@@ -77,8 +112,9 @@ final class HostPatchOperations implements PatchOperations {
     return last == null || trustedSource(last) == null ? null : last.reference();
   }
 
+  /** One at a time, because it shows its progress. */
   @Override
-  public void refresh(String image) throws IOException {
+  public synchronized void refresh(String image) throws IOException {
     LastDownload last = LastDownload.of(library, image);
     Source source = last == null ? null : trustedSource(last);
     if (last != null && source != null) {
@@ -147,13 +183,12 @@ final class HostPatchOperations implements PatchOperations {
             /* allowsRemovals= */ false,
             step);
     RebaseResult result =
-        new Rebase(systems.withLog(log))
-            .run(version, oldBase, newBase, request, program.progress());
+        new Rebase(systems.withLog(log)).run(version, oldBase, newBase, request, progress);
     CheckInResult created = result.version();
     if (created == null) {
       throw new LibraryException("the rebase onto " + newBase + " created no version");
     }
-    created.notes().forEach(program::note);
+    created.notes().forEach(note -> program.note(version + ": " + note));
     List<String> conflicts = new ArrayList<>(Conflict.openPaths(result.conflicts()));
     result.packageConflicts().stream()
         .filter(each -> each.resolution() == null)
@@ -170,7 +205,7 @@ final class HostPatchOperations implements PatchOperations {
 
   @Override
   public Optional<String> unsupported(ImageReference version) throws IOException {
-    return new PackageUpdate(systems).unsupported(version);
+    return new PackageUpdate(systems, plans).unsupported(version);
   }
 
   @Override
@@ -194,7 +229,7 @@ final class HostPatchOperations implements PatchOperations {
             },
             OpenSystem.TIMEOUT);
     UpdateResult result =
-        new PackageUpdate(systems.withLog(log)).run(version, request, program.progress());
+        new PackageUpdate(systems.withLog(log), plans).run(version, request, progress);
     return new Upgraded(
         result.pending(),
         result.omissions(),
@@ -213,7 +248,7 @@ final class HostPatchOperations implements PatchOperations {
     var commit = new CommitRequest(null, "changed by --run", null, true).withPatchStep(step);
     CheckInResult result =
         new UpdateCommand(command, bootTimeout)
-            .run(systems.withLog(log).withTrust(trust), version, commit, program.progress());
+            .run(systems.withLog(log).withTrust(trust), version, commit, progress);
     return result == null ? null : reference(result);
   }
 
@@ -238,14 +273,23 @@ final class HostPatchOperations implements PatchOperations {
       @Nullable String test,
       @Nullable Firmware firmware)
       throws IOException {
-    program.hint("testing whether " + version + " boots");
+    Consumer<String> notes = note -> program.note(version + ": " + note);
     BootTest boots =
-        new BootTest(library, VmOptions.DEFAULT.withFirmware(firmware), bootTimeout, program::note);
-    BootResult result =
-        previous == null ? boots.run(version, test) : boots.runAfterChange(previous, version, test);
+        new BootTest(library, VmOptions.DEFAULT.withFirmware(firmware), bootTimeout, notes);
+    BootResult result;
+    Waits.await("another boot test", bootSlots::acquire);
+    try {
+      program.hint("testing whether " + version + " boots");
+      result =
+          previous == null
+              ? boots.run(version, test)
+              : boots.runAfterChange(previous, version, test);
+    } finally {
+      bootSlots.release();
+    }
     if (result.outcome() != BackupCheck.Outcome.PASSED
         || !result.failedServices().names().isEmpty()) {
-      result.testOutput().lines().forEach(line -> program.note(version + ": " + line));
+      result.testOutput().lines().forEach(notes);
       Path log = BootArtifacts.save(program, result, null).consoleLog();
       if (log != null) {
         program.note("the console log of " + version + " is in " + log);

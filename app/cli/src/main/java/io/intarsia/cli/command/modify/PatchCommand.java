@@ -2,8 +2,10 @@ package io.intarsia.cli.command.modify;
 
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.PatchOption;
+import io.intarsia.cli.command.BackendArguments;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -15,20 +17,31 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.patch.Family;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
 import io.intarsia.maintain.patch.PatchRun;
+import io.intarsia.maintain.update.KnownPlans;
 import io.intarsia.packages.filter.FindingFilter;
+import io.intarsia.remote.download.WebAddress;
+import io.intarsia.remote.download.WebClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 public final class PatchCommand extends ImageOptionsCommand {
+  /** More would mostly wait for the store's disk, and burden the mirrors. */
+  private static final int MAX_DEFAULT_JOBS = 8;
+
+  /** A VM of 2 GiB, and its QEMU. */
+  private static final long JOB_BYTES = 2560L << 20;
+
   private final Argument<List<String>> names = optionalParameters("NAME", "The images to patch.");
   private final Argument<String> derivedFrom =
       option(
@@ -60,6 +73,12 @@ public final class PatchCommand extends ImageOptionsCommand {
           "TIME",
           Durations::parseOrSeconds,
           "How long to wait for each boot, and again for each COMMAND. Default: 10m.");
+  private final Argument<Integer> jobs =
+      option(
+          "--jobs",
+          "N",
+          Converters.number(1, "a number of images, at least 1"),
+          "Patch N images at once. Default: one for each processor, at most 8, as far as the memory allows.");
   private final Argument<Path> advisories =
       directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
 
@@ -123,12 +142,19 @@ public final class PatchCommand extends ImageOptionsCommand {
     List<PatchOutcome> outcomes;
     int status;
     try (LiveImages live = new LiveImages(library);
-        VersionScanner scanner = scanner()) {
+        VersionScanner scanner = scanner();
+        PackageCache cache = new PackageCache(BackendArguments.temporary(program))) {
+      int limit = Math.min(images.size(), jobs.orElse(defaultJobs()));
       var operations =
           new HostPatchOperations(
-              program, systems(library, live), scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
+              program,
+              systems(library, live).withCache(cache),
+              scanner,
+              knownPlans(),
+              timeout.orElse(BootTest.DEFAULT_TIMEOUT),
+              limit);
       PatchRun run = new PatchRun(library, family, operations, options, program::note);
-      outcomes = run.run(images);
+      outcomes = run.run(images, limit);
       if (!dryRun.get()) {
         PatchTimer.recordRun(program, library, images);
       }
@@ -143,6 +169,21 @@ public final class PatchCommand extends ImageOptionsCommand {
       program.note("to leave out an unsupported image, run 'intarsia patch NAME --save --exclude'");
     }
     return status;
+  }
+
+  private static int defaultJobs() {
+    int affordable = Math.min(Budget.maxOperations(), Budget.spareProcesses(JOB_BYTES));
+    return Math.clamp(Math.min(Budget.threadLimit(), affordable), 1, MAX_DEFAULT_JOBS);
+  }
+
+  private KnownPlans knownPlans() {
+    Map<String, String> environment = program.streams().environment();
+    return new KnownPlans(
+        program.userDirectory("XDG_CACHE_HOME", ".cache").resolve("updates"),
+        url ->
+            new WebClient(environment, program::note)
+                .readOnce(WebAddress.parse(url), KnownPlans.MAX_INDEX_BYTES),
+        retry.get());
   }
 
   public boolean hasOwnAdvisories() {

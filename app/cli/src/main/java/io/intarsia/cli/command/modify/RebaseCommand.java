@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.cli.command.BackendArguments;
 import io.intarsia.cli.command.DiskServingCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -12,6 +13,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.rebase.DerivedImages;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
@@ -120,8 +122,10 @@ public final class RebaseCommand extends DiskServingCommand {
             online.get(),
             allowRemovals.get());
     DefaultVersion defaults = new DefaultVersion(library);
-    try (LiveImages images = new LiveImages(library)) {
-      Systems systems = systems(library, images);
+    try (LiveImages images = new LiveImages(library);
+        PackageCache cache =
+            new PackageCache(derivedFrom.isAbsent() ? null : BackendArguments.temporary(program))) {
+      Systems systems = systems(library, images).withCache(cache);
       return gate.status(
           derivedFrom.isAbsent()
               ? runOne(library, new Rebase(systems), request, defaults, gate)

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.backend.vm;
 
+import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.agent.RawText;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,17 +43,20 @@ final class Uploads {
     }
   }
 
-  /** Copies the directories and files that are new or have changed. */
+  /** Copies the directories and files that are new or have changed, with their times. */
   void tree(Path source, String directory) throws IOException {
     try (Stream<Path> all = Files.walk(source)) {
       for (Path each : all.toList()) {
         String path = directory + "/" + RawText.encode(source.relativize(each));
-        Map<String, Object> version = Files.readAttributes(each, "unix:mode,ino,size,ctime");
+        Map<String, Object> version =
+            Files.readAttributes(each, "unix:mode,ino,size,lastModifiedTime");
         int mode = (Integer) version.getOrDefault("mode", MODE) & 0777;
         if (Files.isDirectory(each)) {
           vm.createDirectories(path.replaceFirst("/$", ""), mode);
         } else if (!version.equals(versions.put(each, version))) {
           file(each, path, mode);
+          Instant time = Files.getLastModifiedTime(each).toInstant();
+          vm.setModified(path, new FileStatus.Time(time.getEpochSecond(), time.getNano()));
         }
       }
     }

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.rebase.dpkg;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.TreeEntry;
 import io.intarsia.maintain.rebase.accounts.Accounts;
 import io.intarsia.maintain.rebase.files.SystemFiles;
@@ -32,12 +33,16 @@ final class DebArchive {
 
   private final DpkgDatabase database;
   private final SystemFiles files;
-  private final Path directory;
+  private final PackageDirectory directory;
+  private final ImageReference version;
   private final Map<Long, String> users;
   private final Map<Long, String> groups;
   private final StringBuilder index = new StringBuilder();
 
-  DebArchive(DpkgDatabase database, SystemFiles files, Path directory) throws IOException {
+  DebArchive(
+      ImageReference version, DpkgDatabase database, SystemFiles files, PackageDirectory directory)
+      throws IOException {
+    this.version = version;
     this.database = database;
     this.files = files;
     this.directory = directory;
@@ -54,13 +59,25 @@ final class DebArchive {
         pkg.record()
             .without(
                 "Status", "Config-Version", "Conffiles", "Triggers-Pending", "Triggers-Awaited");
+    String name = index.length() + ".deb";
+    String sha256 =
+        directory.once(version + " " + database.key(pkg), name, file -> write(pkg, control, file));
+    String size = control.get(INSTALLED_SIZE);
+    Stanza listed = replacement ? control.without(INSTALLED_SIZE) : control;
+    index
+        .append(listed.toString().stripTrailing())
+        .append(replacement ? "\n" + INSTALLED_SIZE + ": " + size + "1" : "")
+        .append("\nFilename: ./" + name + "\nSize: " + Files.size(directory.path().resolve(name)))
+        .append("\nSHA256: " + sha256 + "\n\n");
+  }
+
+  /** Returns the archive's SHA-256. */
+  private String write(DpkgPackage pkg, Stanza control, Path file) throws IOException {
     files.expect(
         Stream.concat(
                 database.scripts(pkg).values().stream(),
                 database.fileLocations(pkg).values().stream())
             .toList());
-    String name = index.length() + ".deb";
-    Path file = directory.resolve(name);
     try (FileChannel channel =
             FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 20)) {
@@ -78,13 +95,7 @@ final class DebArchive {
       byte[] header = member("data.tar", channel.position() - begin);
       channel.write(ByteBuffer.wrap(header), begin - MEMBER_HEADER);
     }
-    String size = control.get(INSTALLED_SIZE);
-    Stanza listed = replacement ? control.without(INSTALLED_SIZE) : control;
-    index
-        .append(listed.toString().stripTrailing())
-        .append(replacement ? "\n" + INSTALLED_SIZE + ": " + size + "1" : "")
-        .append("\nFilename: ./" + name + "\nSize: " + Files.size(file))
-        .append("\nSHA256: " + PackageDirectory.sha256(file) + "\n\n");
+    return PackageDirectory.sha256(file);
   }
 
   /** The index of all archives, as apt reads it. */

@@ -2,6 +2,7 @@ package io.intarsia.maintain.rebase.dpkg;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.maintain.cache.Downloads;
 import io.intarsia.maintain.rebase.dpkg.DpkgDatabase.Diversion;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
@@ -24,9 +25,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs apt in a mounted system to upgrade it from an archive of the new base's packages. */
@@ -34,6 +37,7 @@ public final class DpkgUpgrade implements PackageUpgrade {
   private static final int STATUS_UNWANTED_REMOVALS = 3;
   private static final int STATUS_NO_LISTS = 4;
   private static final int STATUS_CONFLICT = 5;
+  private static final int STATUS_NEEDS_SOURCES = 6;
 
   /** A line of apt's plan: what it does, the package, its old version, and the new one. */
   private static final Pattern STEP =
@@ -95,14 +99,40 @@ public final class DpkgUpgrade implements PackageUpgrade {
       progress.begin("repacking the base image's packages", -1);
       prepare(directory, merged, options);
       progress.end();
-      return upgrade(
-          directory, new PackageFailure(trees.ours().name(), "apt", mounted::hasMounted), progress);
+      var failure = new PackageFailure(trees.ours().name(), "apt", mounted::hasMounted);
+      int status =
+          directory.run("apt.sh", options.online() ? "local" : "offline", choice.added(), progress);
+      if (status == STATUS_NEEDS_SOURCES) {
+        status = upgradeOnline(directory, progress);
+      }
+      return changes(status, directory, failure);
     }
+  }
+
+  /** Returns the script's exit status. */
+  private int upgradeOnline(PackageDirectory directory, Progress progress) throws IOException {
+    Downloads downloads = directory.downloads();
+    progress.begin("fetching package lists", -1);
+    int status =
+        downloads.takeLists()
+            ? 0
+            : downloads.withLists(
+                () -> directory.runSilently("apt.sh", List.of("lists", "online")));
+    progress.end();
+    if (status != 0) {
+      return status;
+    }
+    Set<String> offered =
+        choice.offered().stream().map(DpkgPackage::name).collect(Collectors.toSet());
+    downloads.takePackages(name -> !offered.contains(name));
+    status = directory.run("apt.sh", choice.added(), progress);
+    downloads.givePackages();
+    return status;
   }
 
   private void prepare(PackageDirectory directory, MergePlan merged, UpgradeOptions options)
       throws IOException {
-    DebArchive archive = new DebArchive(choice.theirs(), theirs, directory.path());
+    DebArchive archive = new DebArchive(trees.theirs(), choice.theirs(), theirs, directory);
     List<String> reinstalled = choice.changed(Kind.REINSTALLED);
     for (DpkgPackage each : choice.offered()) {
       archive.add(each, reinstalled.contains(choice.theirs().key(each)));
@@ -130,9 +160,8 @@ public final class DpkgUpgrade implements PackageUpgrade {
         .anyMatch(written::contains);
   }
 
-  private List<PackageChange> upgrade(
-      PackageDirectory directory, PackageFailure failure, Progress progress) throws IOException {
-    int status = directory.run("apt.sh", choice.added(), progress);
+  private List<PackageChange> changes(
+      int status, PackageDirectory directory, PackageFailure failure) throws IOException {
     List<PackageChange> plan = plan(directory.output());
     if (status == STATUS_UNWANTED_REMOVALS) {
       throw unwantedRemovals(plan);

@@ -1,8 +1,11 @@
 package io.intarsia.maintain.rebase.packages;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.maintain.agent.LastLines;
+import io.intarsia.maintain.cache.Downloads;
+import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ScriptDirectory;
@@ -37,6 +40,15 @@ public final class PackageDirectory implements AutoCloseable {
     return scripts.files();
   }
 
+  /** As {@link PackageCache#once}, for a file in this directory. */
+  public String once(String key, String name, IoFunction<Path, String> create) throws IOException {
+    return scripts.cache().once(key, path().resolve(name), create);
+  }
+
+  public Downloads downloads() throws IOException {
+    return scripts.downloads();
+  }
+
   /** Writes text that has one character per byte. */
   public void write(String name, String text) throws IOException {
     Files.write(path().resolve(name), SystemFiles.bytes(text));
@@ -57,15 +69,26 @@ public final class PackageDirectory implements AutoCloseable {
    * standard error goes to {@link #errors}.
    */
   public int run(String script, List<String> arguments, Progress progress) throws IOException {
+    return run(script, options.online() ? "online" : "offline", arguments, progress);
+  }
+
+  /** The same with another word for the network. */
+  public int run(String script, String network, List<String> arguments, Progress progress)
+      throws IOException {
     List<String> all = new ArrayList<>();
     all.add(options.dryRun() ? "plan" : "upgrade");
-    all.add(options.online() ? "online" : "offline");
+    all.add(network);
     all.addAll(arguments);
     progress.begin(options.dryRun() ? "planning the upgrade" : "upgrading packages", -1);
-    add(script);
-    int status = scripts.runSilently(script, all);
+    int status = runSilently(script, all);
     progress.end();
     return status;
+  }
+
+  /** Runs a script with only the given arguments. Its standard error goes to {@link #errors}. */
+  public int runSilently(String script, List<String> arguments) throws IOException {
+    add(script);
+    return scripts.runSilently(script, arguments);
   }
 
   /** Runs a script with only the given arguments. */

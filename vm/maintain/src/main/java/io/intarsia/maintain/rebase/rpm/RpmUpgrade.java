@@ -74,6 +74,9 @@ public final class RpmUpgrade implements PackageUpgrade {
       List<RpmArchive> archives = prepare(directory);
       progress.end();
       requireBootLoader(archives, mounted);
+      if (options.online()) {
+        directory.downloads().takeLists();
+      }
       String program = frontEnd.name().toLowerCase(Locale.ROOT);
       List<String> arguments = List.of(program, excludesDocumentation() ? "nodocs" : "docs");
       if (directory.run("rpm.sh", arguments, progress) != 0) {

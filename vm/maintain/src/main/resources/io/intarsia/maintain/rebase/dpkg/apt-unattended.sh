@@ -34,9 +34,23 @@ apt() {
 }
 
 # Fails unless all lists were fetched. An apt that predates Error-Mode only prints a warning.
-refresh() {
-  apt update >/run/refresh.log 2>&1
+# shellcheck disable=SC2120
+refresh() { # OPTION...
+  apt update "$@" >/run/refresh.log 2>&1
   refreshed=$?
   cat /run/refresh.log
   test $refreshed = 0 && ! grep -q '^W: Failed to fetch' /run/refresh.log
+}
+
+# Fetches the lists of the system's sources, unless this or another image has.
+fetch_lists() {
+  test ! -e /run/cache/fetched || test -e /run/packages/stale || return 0
+  refresh && : >/run/cache/fetched
+}
+
+# Without a preferred source, apt would take the packages of one that the system has ranked lower.
+# Ubuntu's own pins only rank later updates of the same release higher.
+ranks_sources() {
+  apt-config dump APT::Default-Release | grep -q '"..*"' ||
+    grep -rqsiE --exclude='ubuntu-pro-*' '^Pin: *(release|origin)' /etc/apt/preferences /etc/apt/preferences.d
 }

@@ -2,8 +2,8 @@
 # apt's plan; other output goes to standard error. apt and dpkg read the system's configuration
 # as usual; /run/apt.conf is read after it.
 #
-# $1         plan or upgrade
-# $2         online to use the system's own sources too, or offline
+# $1         plan or upgrade; before either of them, lists to fetch those of the system's sources
+# $2         online to use the system's own sources too, offline, or local to stop if they matter
 # $3 ...     packages to install
 #
 # /run/packages/versions            the base's packages, one per line: NAME VERSION
@@ -15,7 +15,7 @@
 # /run/packages/unused              packages that may be removed if nothing depends on them
 # /run/packages/kept                packages that must not be removed
 # Exit status: 3 if a kept package would be removed, 4 if a source failed, 5 if apt finds no plan,
-# 1 for other failures
+# 6 if the system's own sources matter, 1 for other failures
 task=$1
 network=$2
 shift 2
@@ -29,9 +29,16 @@ copy_parts() {
   test ! -d "$parts" || cp -L "$parts"/* "/run/$1" 2>/dev/null || true
 }
 
+copy_sources() {
+  copy_parts sourceparts sources.list.d
+  main=/etc/apt/sources.list
+  eval "$(apt-config shell main Dir::Etc::sourcelist/f)"
+  test ! -f "$main" || cp -L "$main" /run/sourceparts/000-main.list
+}
+
 # Prints NAME VERSION PRIORITY for each version that a pin selects by package name.
 pinned() {
-  apt-cache -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= "$@" policy |
+  apt-cache "$@" policy |
     sed -n 's/^ *\([^ ]*\) -> \([^ ]*\) with priority \(.*\)/\1 \2 \3/p'
 }
 
@@ -45,10 +52,10 @@ configure() {
   # Kernels follow the base, although apt protects them by default.
   apt-config dump APT::NeverAutoRemove | grep '::NeverAutoRemove:: ' |
     grep -Ev '"\^?(linux-|firmware-linux|kfreebsd-|gnumach-|\.\*-(modules|kernel))'
-  if test "$network" = offline; then
-    echo 'Dir::Etc::sourcelist "/dev/null";'
-    echo 'APT::Default-Release "";' # apt refuses a release that no source has
-  fi
+  # Of two sources with the same version, apt takes the first, which must be the base.
+  echo 'Dir::Etc::sourcelist "/run/base.list";'
+  # apt refuses a release that no source has.
+  test "$network" = online || echo 'APT::Default-Release "";'
 }
 
 # Pins the versions in a list, except for packages that the system pins.
@@ -66,13 +73,13 @@ pins() {
   own=$(pinned -c /run/apt.conf | sed 's/\([^ ]*\).*/<\1>/')
   if test "$network" = offline; then
     # Pins by release or origin need the system's package lists, which the upgrade does not use.
-    pinned 2>/dev/null | while read -r name version priority; do
+    pinned -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= 2>/dev/null | while read -r name version priority; do
       pin "$name" "$version" "$priority"
     done
   fi
   pin_all $from/downgraded 1001
   # The base's versions outrank the default release.
-  test "$network" = offline || pin_all $from/versions 991
+  test "$network" != online || pin_all $from/versions 991
 }
 
 # Prints those of the packages that the system's pins allow.
@@ -142,12 +149,9 @@ pin_recommended() {
 }
 
 prepare() {
-  configure >/run/apt.conf
-  copy_parts preferencesparts preferences.d
-  test "$network" = offline || copy_parts sourceparts sources.list.d
-  echo "deb [trusted=yes] file:$from ./" >/run/sourceparts/00-intarsia-base.list
+  echo "deb [trusted=yes] file:$from ./" >/run/base.list
   dpkg --set-selections <$from/released &&
-    refresh &&
+    refresh -o Dir::Etc::sourceparts=/dev/null -o APT::Get::List-Cleanup=false -o pkgCacheFile::Generate=false &&
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
@@ -155,11 +159,24 @@ prepare() {
       { unsolvable=yes && ! cat /run/plan; }; }
 }
 
+# Whether the plan has all of the base's changes, and removes only what the base has dropped.
+is_complete() {
+  planned Inst /run/plan >/run/installs
+  test "$added" = "$*" &&
+    ! grep -qvxFf /run/installs $from/replaced &&
+    ! planned 'Remv|Purg' /run/plan | grep -qvxFf $from/unused
+}
+
+# apt's solver takes longer the more packages it knows.
+apt_without_lists() {
+  apt -o Dir::Etc::sourceparts=/dev/null -o APT::Default-Release= "$@"
+}
+
 # Old kernels go last, because DKMS forgets a driver when the last kernel that has it is removed.
 # Each kernel is another package, so their remains would pile up in dpkg's database.
 install_packages() {
   if kernels=$(planned Remv /run/plan | grep -E '^linux-(image|modules)-.*[0-9]\.'); then
-    apt -o APT::Get::AutomaticRemove=false dist-upgrade $added && apt autoremove && dpkg --purge $kernels
+    apt -o APT::Get::AutomaticRemove=false dist-upgrade $added && apt_without_lists autoremove && dpkg --purge $kernels
   else
     apt dist-upgrade $added
   fi
@@ -170,7 +187,7 @@ upgrade() {
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
     test -z "$(dpkg --audit | tee /dev/stderr)" &&
-    apt check
+    apt_without_lists check
 }
 
 try() {
@@ -186,7 +203,20 @@ command -v apt-get >/dev/null || {
   exit 1
 }
 mkdir -p /run/sourceparts /run/preferencesparts
-try prepare "$@"
+configure >/run/apt.conf
+copy_parts preferencesparts preferences.d
+test "$network" != online || copy_sources
+if test "$task" = lists; then
+  try fetch_lists
+  exit
+fi
+if test "$network" = local; then
+  # Pins may exclude the base's versions, and only the system's sources may have a kernel's headers.
+  ! ranks_sources && ! dpkg-query -W 'linux-headers-*' 2>/dev/null | grep -q '	.' &&
+    prepare "$@" >/dev/null 2>&1 </dev/null && is_complete "$@" || exit 6
+else
+  try prepare "$@"
+fi
 grep -E '^(Inst|Remv|Purg) ' /run/plan
 if planned 'Remv|Purg' /run/plan | grep -qxFf $from/kept; then
   exit 3

@@ -53,7 +53,7 @@ def configure(base):
     conf.substitutions.update_from_etc('/')
     if not conf.releasever:  # no package provides system-release
         conf.releasever = 'unknown'
-    conf.cachedir = '/run/dnf-cache'
+    conf.cachedir = '/run/cache/dnf'
     conf.assumeyes = True
     conf.install_weak_deps = False
     conf.clean_requirements_on_remove = False

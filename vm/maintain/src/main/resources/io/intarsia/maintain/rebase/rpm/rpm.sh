@@ -105,7 +105,7 @@ dnf5_run() {
   rm -rf $logs
   # The local plugin would keep the rebuilt packages in the image. The running kernel is the host's.
   HOME=/run/home dnf5 --assumeyes --disable-plugin=local,systemd-inhibit --setopt=tsflags=$flags \
-    --setopt=cachedir=/run/dnf-cache --setopt=system_cachedir=/run/dnf-cache --setopt=logdir=$logs \
+    --setopt=cachedir=/run/cache/dnf --setopt=system_cachedir=/run/cache/dnf --setopt=logdir=$logs \
     --setopt=log_size=0 --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
     --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 "$@" $(format '\1-\3.\2') </dev/null >&2
 }

@@ -1,0 +1,5 @@
+/** Tests of checks for updates. */
+@NullMarked
+package io.intarsia.maintain.update;
+
+import org.jspecify.annotations.NullMarked;
