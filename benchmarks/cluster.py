@@ -55,7 +55,7 @@ def start_minio(directory: Path, stack: contextlib.ExitStack) -> int:
 
 class Host:
     def __init__(self, directory: Path, bucket_port: int, database: Database, program: str = COMMAND) -> None:
-        directory.mkdir()
+        directory.mkdir(exist_ok=True)
         self.socket, self.log, file = directory / "nbd", directory / "log", directory / "cluster.toml"
         file.touch(0o600)
         file.write_text(f"""[s3]
