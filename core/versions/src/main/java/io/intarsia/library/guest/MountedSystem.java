@@ -3,6 +3,7 @@ package io.intarsia.library.guest;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryCursor;
+import io.intarsia.library.manifest.DirectoryLookup;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.MountTable;
@@ -30,6 +31,7 @@ public final class MountedSystem {
   private static final int MAX_BOUND_BELOW = 1000;
 
   private final ChunkReader reader;
+  private final DirectoryLookup directories;
   private final GuestFileSystems fileSystems;
   private final boolean lenient;
   private final MountTable mounts = new MountTable();
@@ -51,6 +53,7 @@ public final class MountedSystem {
       GuestFileSystems.Root found,
       boolean lenient) {
     this.reader = reader;
+    this.directories = new DirectoryLookup(reader::readObject);
     this.fileSystems = fileSystems;
     this.lenient = lenient;
     this.root = rootWithSubvolumes(found, mounts);
@@ -142,7 +145,7 @@ public final class MountedSystem {
 
   private @Nullable MountedPath find(MountedPath top, String path) throws IOException {
     try {
-      return new PathWalk(reader::readObject, top, top).find(bytes(path), true);
+      return new PathWalk(directories, top, top).find(bytes(path), true);
     } catch (LibraryException e) {
       return null;
     }

@@ -6,7 +6,6 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,28 +66,9 @@ public final class DirectoryObject {
     return entries;
   }
 
-  /** The entry with exactly this name, or null. The parts of a split directory are bisected. */
+  /** The entry with exactly this name, or null. For many names, keep a {@link DirectoryLookup}. */
   public static @Nullable DirectoryEntry find(
       ObjectSource objects, Fingerprint directory, byte[] name) throws IOException {
-    StoredObject object = objects.get(directory);
-    List<Fingerprint> parts = parts(object);
-    int low = 0;
-    int high = parts == null ? 1 : parts.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      List<DirectoryEntry> entries =
-          entries(parts == null ? object : objects.get(parts.get(middle)));
-      for (DirectoryEntry entry : entries.reversed()) {
-        if (Arrays.equals(entry.name(), name)) {
-          return entry;
-        }
-      }
-      if (entries.isEmpty() || Arrays.compareUnsigned(name, entries.getFirst().name()) < 0) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return null;
+    return new DirectoryLookup(objects).find(directory, name);
   }
 }

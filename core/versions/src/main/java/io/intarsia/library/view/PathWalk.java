@@ -5,7 +5,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.DirectoryObject;
+import io.intarsia.library.manifest.DirectoryLookup;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
@@ -22,9 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param start where paths begin
  * @param root where absolute targets of links begin, and paths too if it is {@code start}
  */
-public record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
+public record PathWalk(DirectoryLookup directories, MountedPath start, MountedPath root) {
   private static final int MAX_LINKS = 40;
   private static final int MAX_NAMES = 1 << 16;
+
+  public PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
+    this(new DirectoryLookup(objects), start, root);
+  }
 
   /**
    * Follows a path from the root of one file system, without its mounts.
@@ -105,13 +109,13 @@ public record PathWalk(ObjectSource objects, MountedPath start, MountedPath root
   /** The entry with this name, or else a case-insensitive match where the file system allows it. */
   private @Nullable DirectoryEntry child(MountedPath directory, byte[] name) throws IOException {
     Fingerprint object = directory.entry().requireDirectory();
-    DirectoryEntry found = DirectoryObject.find(objects, object, name);
+    DirectoryEntry found = directories.find(object, name);
     if (found != null || !directory.ignoresCase()) {
       return found;
     }
     // Comparing by code unit matches the Windows tables for nearly all letters.
     String otherCase = text(name);
-    DirectoryCursor entries = new DirectoryCursor(objects, object);
+    DirectoryCursor entries = new DirectoryCursor(directories.objects(), object);
     do {
       found = entries.next();
     } while (found != null && !otherCase.equalsIgnoreCase(text(found.name())));

@@ -116,6 +116,25 @@ class DirectoryTest {
   }
 
   @Test
+  void lookupOfManyNamesReadsTheDirectoryOnce() throws IOException {
+    List<DirectoryEntry> entries = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      entries.add(numberedFile(i));
+    }
+    Fingerprint directory = write(entries);
+    List<Fingerprint> reads = new ArrayList<>();
+    DirectoryLookup lookup =
+        new DirectoryLookup(object -> {
+          reads.add(object);
+          return objects.get(object);
+        });
+    for (DirectoryEntry entry : entries) {
+      assertThat(lookup.find(directory, entry.name())).isNotNull();
+    }
+    assertThat(reads).containsExactly(directory);
+  }
+
+  @Test
   void findsNamesInAnyPiece() throws IOException {
     List<DirectoryEntry> entries = new ArrayList<>();
     for (int i = 2; i < 12_000; i += 2) {
