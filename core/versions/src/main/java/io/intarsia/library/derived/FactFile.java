@@ -5,6 +5,7 @@ import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintList;
 import io.intarsia.store.error.DamagedException;
@@ -13,6 +14,7 @@ import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.object.BodyWriter;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 
 /**
  * An immutable file of facts. Its table is loaded, and the facts are read on demand. Specified in
@@ -32,6 +34,11 @@ final class FactFile {
   private static final int ENTRY_LENGTH = CHECKSUM + 8;
   private static final int BATCH_ENTRIES = 1024;
 
+  /** A read costs as much as so many bytes. Once that adds up to the file, all of it is loaded. */
+  private static final int READ_COST_BYTES = 32 << 10;
+
+  private static final int MAX_LOADED_BYTES = 8 << 20;
+
   private final BlobStore blobs;
   private final String key;
   private final FingerprintList ids = new FingerprintList();
@@ -40,6 +47,8 @@ final class FactFile {
   private final ScratchLongs places = new ScratchLongs();
 
   private long size;
+  private long reads;
+  private SoftReference<byte[]> loaded = new SoftReference<>(null);
 
   private FactFile(BlobStore blobs, String key) {
     this.blobs = blobs;
@@ -201,14 +210,30 @@ final class FactFile {
     if (length == 0) {
       return bytes; // the table entry is sufficient, as for the many contents with no scan findings
     }
-    try (Blob blob = blobs.open(key)) {
-      blob.read(position, bytes, 0, length);
-    } catch (EOFException e) {
+    try {
+      read(position, bytes);
+    } catch (EOFException | IndexOutOfBoundsException e) {
       throw new DamagedException(key, "unexpected end of file");
     }
     if (TwinCrc.of(bytes, 0, length) != checksum(entry)) {
       throw new DamagedException(key, "entry checksum mismatch");
     }
     return bytes;
+  }
+
+  private void read(long position, byte[] fact) throws IOException {
+    byte[] whole = loaded.get();
+    if (whole == null && reads++ * READ_COST_BYTES > size && size <= MAX_LOADED_BYTES) {
+      whole = Blobs.readAll(blobs, key, MAX_LOADED_BYTES);
+      loaded = new SoftReference<>(whole);
+      reads = 0;
+    }
+    if (whole != null) {
+      System.arraycopy(whole, (int) position, fact, 0, fact.length);
+      return;
+    }
+    try (Blob blob = blobs.open(key)) {
+      blob.read(position, fact, 0, fact.length);
+    }
   }
 }

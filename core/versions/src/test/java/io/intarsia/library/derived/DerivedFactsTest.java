@@ -69,6 +69,27 @@ class DerivedFactsTest {
     }
   }
 
+  /** In a cluster, each read of the file would be a request to the bucket. */
+  @Test
+  void loadsAFileWhoseFactsAreReadOneAfterAnother() throws IOException {
+    Path directory = temporary.resolve("store");
+    try (Store store = Store.create(directory, OPTIONS)) {
+      DerivedFacts facts = new DerivedFacts(store, true);
+      List<Fingerprint> ids = new ArrayList<>();
+      for (int i = 0; i < 100; i++) {
+        ids.add(Fingerprint.ofChunk(new byte[] {(byte) i}, 0, 1));
+        facts.put(ids.get(i), KIND, new byte[] {(byte) i});
+      }
+      facts.save();
+      for (int i = 0; i < ids.size(); i++) {
+        assertThat(facts.find(ids.get(i), KIND)).containsExactly(i);
+        if (i == 1) {
+          Files.delete(files(directory).getFirst());
+        }
+      }
+    }
+  }
+
   /** Saves facts one at a time, as check-ins do. */
   @Test
   void rewritesAFactAtMostOncePerDoubling() throws IOException {
