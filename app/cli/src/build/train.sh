@@ -87,6 +87,12 @@ completion bash
 --store $stage/store search --package openssl<3
 --store $stage/store digest training
 --store $stage/store provenance training
+--store $stage/store outdated
+--store $stage/store log
+--store $stage/store label training key=value
+--store $stage/copy init
+--store $stage/store push training@1 $stage/copy
+--store $stage/copy pull --all $stage/store
 --store $stage/store clone training live
 --store $stage/store live
 training-vm $stage/store live
