@@ -307,6 +307,11 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public void openKeys() throws IOException {
+    workspaces.call(Workspace::keys);
+  }
+
+  @Override
   public LocalServices forUser(Principal principal) {
     return new LocalLibrary(
         workspaces.forUser(new ImagePermissions(principal)), workspaces.reports());

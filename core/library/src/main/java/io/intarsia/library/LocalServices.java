@@ -82,6 +82,9 @@ public interface LocalServices extends LibraryServices {
    */
   void checkKey() throws IOException;
 
+  /** Asks for the key of an encrypted store now, rather than in the first call that needs it. */
+  void openKeys() throws IOException;
+
   /**
    * Creates a data key unless the last rotation followed the last removal of a key, and returns the
    * number of the newest. Only for administrators.

@@ -16,6 +16,7 @@ import io.intarsia.library.cloud.CloudWarnings;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.NeededBase;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
@@ -102,14 +103,11 @@ public final class RemoveCommand extends LibraryCommand {
 
   /** The versions that have expired by their arrival, except those that are still in use. */
   public static RemoveResult planByArrival(
-      LibraryServices library, String name, ArrivalRetention policy) throws IOException {
+      LibraryServices library, String name, List<LogEntry> log, ArrivalRetention policy)
+      throws IOException {
     RemoveResult plan =
         policy.plan(
-            name,
-            library.versions(name),
-            library.log(name, null),
-            AttachedDisks.of(library::cat, name),
-            Instant.now());
+            name, library.versions(name), log, AttachedDisks.of(library::cat, name), Instant.now());
     Set<Integer> expired = new LinkedHashSet<>(plan.versions());
     List<String> warnings = new ArrayList<>(plan.warnings());
     for (CloudVersion each : library.inspection().cloudVersions(name)) {
@@ -138,7 +136,7 @@ public final class RemoveCommand extends LibraryCommand {
   private static RemoveResult byArrival(
       LibraryServices library, String name, ArrivalRetention policy, boolean dryRun)
       throws IOException {
-    RemoveResult plan = planByArrival(library, name, policy);
+    RemoveResult plan = planByArrival(library, name, library.log(name, null), policy);
     for (int version : plan.versions()) {
       ImageReference expired = new ImageReference(name, version);
       if (dryRun) {

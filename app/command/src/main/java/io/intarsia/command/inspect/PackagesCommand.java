@@ -8,7 +8,6 @@ import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
-import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
@@ -77,12 +76,8 @@ public final class PackagesCommand extends LibraryCommand {
     UnexaminedParts unexamined = unexamined(library);
     if (all.get()) {
       unexamined.ofImages(null, !defaultOnly.get(), _ -> true);
-      for (ImageSummary each : library.list()) {
-        for (VersionSummary version : library.versions(each.name())) {
-          if (version.isDefault() || !defaultOnly.get()) {
-            add(report, unexamined, library, new ImageReference(each.name(), version.version()));
-          }
-        }
+      for (VersionSummary version : library.inspection().allVersions(defaultOnly.get())) {
+        add(report, unexamined, library, new ImageReference(version.image(), version.version()));
       }
     } else {
       unexamined.of(image.get());

@@ -1,14 +1,11 @@
 package io.intarsia.command.inventory;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.NoSuchVersionException;
-import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +16,7 @@ import java.util.function.Consumer;
 
 /** Updates the CSV tables in a directory to match the versions that the user can read. */
 public final class InventoryExport {
-  private final Library library;
+  private final LibraryServices library;
   private final Request request;
   private final Consumer<String> notes;
   private final Map<Part, WrittenPart> written = new LinkedHashMap<>();
@@ -47,7 +44,7 @@ public final class InventoryExport {
   /**
    * @param notes receives warnings
    */
-  public InventoryExport(Library library, Request request, Consumer<String> notes) {
+  public InventoryExport(LibraryServices library, Request request, Consumer<String> notes) {
     this.library = library;
     this.request = request;
     this.notes = notes;
@@ -73,19 +70,9 @@ public final class InventoryExport {
   }
 
   private List<Part> selectParts() throws IOException {
-    List<Part> parts = new ArrayList<>();
-    for (ImageSummary image : library.list()) {
-      try {
-        for (VersionSummary version : library.versions(image.name())) {
-          if (version.isDefault() || !request.isDefaultOnly()) {
-            parts.add(Part.of(version, request.isForSpreadsheets()));
-          }
-        }
-      } catch (NoSuchVersionException e) {
-        noteRemoved(image.name());
-      }
-    }
-    return parts;
+    return library.inspection().allVersions(request.isDefaultOnly()).stream()
+        .map(version -> Part.of(version, request.isForSpreadsheets()))
+        .toList();
   }
 
   private static Set<String> names(Collection<Part> parts) {

@@ -14,6 +14,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
@@ -23,6 +24,8 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia expire}: retention for a store that receives pushes. */
@@ -69,7 +72,10 @@ public final class ExpireCommand extends LibraryCommand {
     }
     List<RemoveResult> results = new ArrayList<>();
     int status = ExitStatus.DONE;
-    for (ImageSummary image : library.list()) {
+    List<ImageSummary> images = library.list();
+    Map<String, List<LogEntry>> logs =
+        library.log(null, null).stream().collect(Collectors.groupingBy(LogEntry::image));
+    for (ImageSummary image : images) {
       if (image.locked()) {
         program.note(image.name() + " is locked, so none of its versions are removed");
         continue;
@@ -78,8 +84,12 @@ public final class ExpireCommand extends LibraryCommand {
         program.hint(image.name() + " holds safety backups, so none of its versions are removed");
         continue;
       }
+      if (image.versions() == 1) {
+        continue; // the newest version never expires
+      }
       try {
-        results.add(expire(library, image.name(), policy));
+        List<LogEntry> log = logs.getOrDefault(image.name(), List.of());
+        results.add(expire(library, image.name(), log, policy));
         results.getLast().warnings().forEach(program::note);
       } catch (InterruptedIOException e) {
         throw e;
@@ -98,9 +108,10 @@ public final class ExpireCommand extends LibraryCommand {
     return status;
   }
 
-  private RemoveResult expire(LibraryServices library, String name, ArrivalRetention policy)
+  private RemoveResult expire(
+      LibraryServices library, String name, List<LogEntry> log, ArrivalRetention policy)
       throws IOException {
-    RemoveResult plan = RemoveCommand.planByArrival(library, name, policy);
+    RemoveResult plan = RemoveCommand.planByArrival(library, name, log, policy);
     for (int number : dryRun.get() ? List.<Integer>of() : plan.versions()) {
       library.recovery().removeWithGrace(new ImageReference(name, number));
     }

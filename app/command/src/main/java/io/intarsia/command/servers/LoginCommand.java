@@ -39,7 +39,7 @@ public final class LoginCommand extends Subcommand {
         SavedTokens.requireToken(
             TypedSecret.ask("Token for " + address + ": ", program.streams()).strip());
     try (Library library = RemoteLibrary.open(tokens.access(address, token))) {
-      library.list();
+      library.chunkSize(); // any call checks the token
     } catch (LibraryException e) {
       throw new LibraryException("token not saved: " + e.getMessage(), e);
     }

@@ -13,8 +13,6 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.Understood;
 import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.error.NoSuchVersionException;
-import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.search.TextIndexed;
 import java.io.IOException;
@@ -132,17 +130,9 @@ public final class ReindexCommand extends LibraryCommand {
     return results;
   }
 
-  private List<ImageReference> allVersions(LibraryServices library) throws IOException {
-    List<ImageReference> versions = new ArrayList<>();
-    for (ImageSummary each : library.list()) {
-      try {
-        for (VersionSummary version : library.versions(each.name())) {
-          versions.add(new ImageReference(version.image(), version.version()));
-        }
-      } catch (NoSuchVersionException e) {
-        program.note(each.name() + " skipped: it was removed during this run");
-      }
-    }
-    return versions;
+  private static List<ImageReference> allVersions(LibraryServices library) throws IOException {
+    return library.inspection().allVersions(/* defaultOnly= */ false).stream()
+        .map(version -> new ImageReference(version.image(), version.version()))
+        .toList();
   }
 }

@@ -28,7 +28,7 @@ public record Origin(
     long modified,
     String options,
     @Nullable String upstream) {
-  private static final String PREFIX = "download ";
+  public static final String PREFIX = "download ";
   private static final String SEPARATOR = ": ";
 
   /** Returns null if the version was not downloaded. */

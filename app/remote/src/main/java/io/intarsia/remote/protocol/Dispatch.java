@@ -181,6 +181,8 @@ public final class Dispatch {
       case DIFFERENCES -> inspection().differences(arg(), arg(), arg(), arg());
       case DIFFERENCES_BELOW -> inspection().differencesBelow(arg(), arg(), arg(), arg());
       case PREVIEW_EXTRACTION -> result = inspection().previewExtraction(arg(), arg());
+      case ALL_VERSIONS -> result = inspection().allVersions(booleanArg());
+      case IMAGES_WITH_NOTE -> result = inspection().imagesWithNote(arg());
       case UNBOOTABLE -> result = inspection().unbootable(arg());
       case CLOUD_VERSIONS -> result = inspection().cloudVersions(arg());
       case EDIT_BEGIN -> edits().requireCheckIn(arg());

@@ -139,6 +139,8 @@ public enum Operation {
   COVERAGE_PATH(Coverage.class),
   COVERAGE_IMAGES(Coverage.class),
   COVERAGE_PACKAGES(Coverage.class),
+  ALL_VERSIONS(Inspection.class),
+  IMAGES_WITH_NOTE(Inspection.class),
   QUICK_SOFTWARE(Inspection.class),
   DIFFERENCES(Inspection.class),
   DIFFERENCES_BELOW(Inspection.class),

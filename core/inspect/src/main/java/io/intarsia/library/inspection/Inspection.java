@@ -3,6 +3,7 @@ package io.intarsia.library.inspection;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.compare.FileDifference;
 import io.intarsia.library.extract.ExtractPreview;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -12,8 +13,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Variants of {@code Library}'s queries that suit versions with millions of files. */
+/** Variants of {@code Library}'s queries that suit thousands of images or millions of files. */
 public interface Inspection {
+  /** The readable versions of all images, or only the default ones, by image name and age. */
+  List<VersionSummary> allVersions(boolean defaultOnly) throws IOException;
+
+  /** The names of the images in which a readable version has a note with this prefix, sorted. */
+  List<String> imagesWithNote(String prefix) throws IOException;
+
   /**
    * A version's software. Language packages are left out, with a note, if they are not cached and
    * there are many files to search.

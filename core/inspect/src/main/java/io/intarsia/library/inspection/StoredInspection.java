@@ -7,6 +7,8 @@ import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.FileDifference;
 import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.extract.PreviewExtraction;
+import io.intarsia.library.history.VersionLists;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -24,6 +26,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Inspects a store that this process accesses directly. */
 public record StoredInspection(Workspaces workspaces) implements Inspection {
+  @Override
+  public List<VersionSummary> allVersions(boolean defaultOnly) throws IOException {
+    return workspaces.call(
+        workspace -> VersionLists.read(workspace, lists -> lists.allVersions(defaultOnly)));
+  }
+
+  @Override
+  public List<String> imagesWithNote(String prefix) throws IOException {
+    return workspaces.call(workspace -> VersionLists.imagesWithNote(workspace, prefix));
+  }
+
   @Override
   public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return workspaces.call(workspace ->

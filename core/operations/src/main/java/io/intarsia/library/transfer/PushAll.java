@@ -52,6 +52,7 @@ public record PushAll(
             : from.images();
     requireNoNameConflict(images, atDestination);
     List<Pending> missing = new ArrayList<>();
+    boolean isChanged = false;
     for (ReplicatedImage image : images) {
       ReplicatedImage other = atDestination.get(image.name());
       Set<Instant> known = other == null ? Set.of() : created(other);
@@ -68,6 +69,7 @@ public record PushAll(
         adopt(
             image.unlocked().withoutVersions(),
             false); // or new releases would arrive as candidates
+        isChanged = true;
       } else if (other != null && other.locked() && !isComplete) {
         adopt(other.unlocked().withoutVersions(), false);
       }
@@ -82,8 +84,11 @@ public record PushAll(
         adopt(next.image.unlocked().withoutVersions(), true);
       }
     }
-    List<String> kept = sendDetails(images);
-    sendStatuses(images);
+    isChanged |= !missing.isEmpty();
+    Map<String, ReplicatedImage> copies = isChanged ? atDestination() : atDestination;
+    List<ReplicatedImage> differing = withOtherDetails(images, copies);
+    List<String> kept = sendDetails(differing);
+    sendStatuses(images, differing.size() == kept.size() ? copies : atDestination());
     for (ReplicatedImage image : images) {
       new PushVersion(from, to, progress, limit).sendOptions(image.name(), image.options());
     }
@@ -93,8 +98,8 @@ public record PushAll(
   /**
    * Sends the versions again whose status has changed since they arrived. No data is transferred.
    */
-  private void sendStatuses(List<ReplicatedImage> images) throws IOException {
-    Map<String, ReplicatedImage> copies = atDestination();
+  private void sendStatuses(List<ReplicatedImage> images, Map<String, ReplicatedImage> copies)
+      throws IOException {
     for (ReplicatedImage image : images) {
       ReplicatedImage copy = copies.get(image.name());
       if (copy == null || copy.locked()) {
@@ -115,18 +120,27 @@ public record PushAll(
 
   private List<String> sendDetails(List<ReplicatedImage> images) throws IOException {
     List<String> kept = new ArrayList<>();
-    Map<String, ReplicatedImage> now = atDestination();
     for (ReplicatedImage image : images) {
-      ReplicatedImage wanted = image.withoutVersions();
-      ReplicatedImage other = now.get(image.name());
-      if (other != null) {
-        compareOrder(image, other);
-      }
-      if ((other == null || !wanted.equals(other.withoutVersions())) && !adopt(wanted, false)) {
+      if (!adopt(image.withoutVersions(), false)) {
         kept.add(image.name());
       }
     }
     return kept;
+  }
+
+  private List<ReplicatedImage> withOtherDetails(
+      List<ReplicatedImage> images, Map<String, ReplicatedImage> copies) {
+    List<ReplicatedImage> differing = new ArrayList<>();
+    for (ReplicatedImage image : images) {
+      ReplicatedImage copy = copies.get(image.name());
+      if (copy != null) {
+        compareOrder(image, copy);
+      }
+      if (copy == null || !image.withoutVersions().equals(copy.withoutVersions())) {
+        differing.add(image);
+      }
+    }
+    return differing;
   }
 
   /** A transfer never reorders versions, since either store may be the one that is wrong. */

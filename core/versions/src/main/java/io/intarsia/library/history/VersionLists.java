@@ -8,20 +8,24 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the lists of images and versions that a user may see. */
@@ -132,6 +136,19 @@ public record VersionLists(
     return summaries;
   }
 
+  /** The same for all images, by name. */
+  public List<VersionSummary> allVersions(boolean defaultOnly) throws IOException {
+    List<VersionSummary> summaries = new ArrayList<>();
+    for (Image image : readable.views(catalog.images())) {
+      for (Version version : readable.of(image, false)) {
+        if (!defaultOnly || Objects.equals(image.defaultVersion(), version.id().number())) {
+          summaries.add(summary(image, version));
+        }
+      }
+    }
+    return summaries;
+  }
+
   /** Up to {@code limit} versions of an image that are not removed, newest first. */
   public List<VersionSummary> newest(String name, int limit) throws IOException {
     Image image = VersionFinder.view(readable, name);
@@ -153,6 +170,24 @@ public record VersionLists(
       notes.addAll(VersionRecordCodec.decode(workspace.readRecord(version.recordNumber())).notes());
     }
     return notes;
+  }
+
+  /** An image with a damaged record is included, so that the caller reports it under its name. */
+  public static List<String> imagesWithNote(Workspace workspace, String prefix) throws IOException {
+    return workspace.read(catalog -> {
+      Set<String> names = new LinkedHashSet<>();
+      for (VersionFinder.Found found : VersionFinder.readable(workspace.readable(catalog), false)) {
+        try {
+          VersionRecord added = workspace.decodedRecord(catalog, found.version().recordNumber());
+          if (added.notes().stream().anyMatch(note -> note.startsWith(prefix))) {
+            names.add(found.image().name());
+          }
+        } catch (StoreException e) {
+          names.add(found.image().name());
+        }
+      }
+      return List.copyOf(names);
+    });
   }
 
   /** Versions that are derived from a version of this image and belong to other images. */

@@ -4,9 +4,10 @@ import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.CopiedBackups;
-import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -30,10 +31,10 @@ public record CopyRecorder(
   /** Compares every image that holds backups. */
   public void readAll() {
     try {
-      for (ImageSummary image : here.list()) {
-        if (here.versions(image.name()).stream()
-            .anyMatch(each -> BackupDescription.isBackup(each.message()))) {
-          read(image.name());
+      Set<String> done = new HashSet<>();
+      for (VersionSummary version : here.inspection().allVersions(/* defaultOnly= */ false)) {
+        if (BackupDescription.isBackup(version.message()) && done.add(version.image())) {
+          read(version.image());
         }
       }
     } catch (IOException e) {

@@ -13,7 +13,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.ImageSummary;
+import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -97,16 +97,16 @@ public final class RefreshCommand extends LibraryCommand {
 
   private List<Outcome> refreshAll(LibraryServices library) throws IOException {
     List<Outcome> outcomes = new ArrayList<>();
-    for (ImageSummary image : library.list()) {
+    for (String image : library.inspection().imagesWithNote(Origin.PREFIX)) {
       try {
-        LastDownload last = LastDownload.of(library, image.name());
+        LastDownload last = LastDownload.of(library, image);
         if (last == null) {
           continue;
         }
         Source source = new TrustedSources(program).find(last.version(), last.origin());
         if (source == null) {
           program.note("skipped: " + untrusted(last));
-          outcomes.add(new Outcome(image.name(), "skipped", null, untrusted(last)));
+          outcomes.add(new Outcome(image, "skipped", null, untrusted(last)));
         } else {
           outcomes.add(refresh(library, last, source));
         }
@@ -115,8 +115,8 @@ public final class RefreshCommand extends LibraryCommand {
           throw e;
         }
         String problem = Failure.of(e).message();
-        program.note(image.name() + ": " + problem);
-        outcomes.add(new Outcome(image.name(), FAILED, null, problem));
+        program.note(image + ": " + problem);
+        outcomes.add(new Outcome(image, FAILED, null, problem));
       }
     }
     return outcomes;

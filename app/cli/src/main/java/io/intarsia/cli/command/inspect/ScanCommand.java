@@ -18,7 +18,6 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ContentScanner;
@@ -187,13 +186,7 @@ public final class ScanCommand extends LibraryCommand {
       versions.add(library.show(each).summary());
     }
     if (all.get()) {
-      for (ImageSummary image : library.list()) {
-        for (VersionSummary version : library.versions(image.name())) {
-          if (version.isDefault() || !defaultOnly.get()) {
-            versions.add(version);
-          }
-        }
-      }
+      versions.addAll(library.inspection().allVersions(defaultOnly.get()));
     }
     if (versions.isEmpty() && exitCode.get() != ExitStatus.DONE) {
       // A gate must not pass because of the wrong store or token.

@@ -63,7 +63,7 @@ public final class ServeSshCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    library.list(); // fails before the greeting if the store's key is missing
+    LocalServices.of(library).openKeys(); // fails before the greeting if the key is missing
     AtMost limit = appendOnly.get() ? new AtMost(AccessRight.WRITE, Set.of()) : AtMost.ALL;
     Principal user = new Principal(Principal.ofProcess().name(), Set.of(), true, limit);
     Streams streams = program.streams();

@@ -216,6 +216,10 @@ class OperationRightsTest {
     addRule(STRANGER, "Library.damages()", user -> user.library.damages());
     addRule(STRANGER, "Library.close()", user -> {});
     addListingRule("Library.list()", user -> user.library.list());
+    addListingRule(
+        "Inspection.allVersions(boolean)", user -> user.library.inspection().allVersions(false));
+    addListingRule(
+        "Inspection.imagesWithNote(String)", user -> user.library.inspection().imagesWithNote(""));
     addListingRule("Library.removed(String)", user -> user.library.removed(null));
     addListingRule("Library.log(String,Instant)", user -> user.library.log(null, null));
     addListingRule("Library.provenance(ImageReference)", user -> user.library.provenance(OPEN));
@@ -1299,7 +1303,8 @@ class OperationRightsTest {
   void serve() throws Exception {
     administrator = LocalServices.of(Libraries.create(home.resolve("store"), 65536));
     try (Library owner = Libraries.forUser(administrator, OWNER.principal())) {
-      owner.checkIn(request(image("secret"), "secret").withFileKept(), NO_PROGRESS);
+      CheckInRequest first = request(image("secret"), "secret").withFileKept();
+      owner.checkIn(first.toBuilder().notes(List.of("a note")).build(), NO_PROGRESS);
       owner.setDefault("secret", 1);
       owner.checkIn(request(image("open"), "open").withDerivedFrom(SECRET), NO_PROGRESS);
       owner.changeAccess("open", List.of(new AccessGrant("@everybody", AccessRight.ADMIN)));
