@@ -20,7 +20,7 @@ class LauncherTest {
 
   private static List<String> expected(JvmProfile profile) {
     return switch (profile) {
-      case STANDARD, IMPORT, WEB_SERVER -> List.of();
+      case STANDARD, IMPORT, PATCHER, WEB_SERVER -> List.of();
       case SNAPSHOT -> List.of(EARLY_COMPILATION, PRETENURING);
       case TRANSFER -> List.of(PRETENURING);
       case SUPERVISOR -> List.of(CLUSTER_CACHE);

@@ -139,6 +139,28 @@ class SharedUpdatesTest {
   }
 
   @Test
+  void shortenedListsGiveTheSamePlan() {
+    mirror.release("stable", ".");
+    String sources = "echo deb [trusted=yes] http://%s stable main >etc/apt/sources.list";
+    for (String image : List.of("first", "second")) {
+      String script = sources.formatted(mirror.address()) + "; touch etc/" + image;
+      cli.good("checkin", mirror.disk(image, script, "app_1"), image);
+    }
+    mirror.publish("app", "2", "Depends: absent | mailer (>= 1),\n library:any");
+    mirror.publish("library", "1", "Multi-Arch: allowed", "Pre-Depends: loader");
+    mirror.publish("postman", "1", "Provides: other, mailer (= 1)", "Recommends: unrelated");
+    mirror.publish("loader", "1");
+    mirror.publish("unrelated", "1");
+    mirror.publish("vital", "1", "Essential: yes");
+    mirror.release("stable", ".");
+    assertThat(patch(cli, "--all --jobs 1", "released", "released").requests)
+        .containsOnlyOnce("Packages");
+    assertThat(AptMirror.installed(cli, "second"))
+        .containsExactly("app 2", "library 1", "loader 1", "postman 1", "vital 1")
+        .isEqualTo(AptMirror.installed(cli, "first"));
+  }
+
+  @Test
   void imagesShareOnlyWhatTheirOwnPasswordsCanFetch() {
     mirror.requirePassword("right");
     for (String image : List.of("first", "second", "stranger")) {

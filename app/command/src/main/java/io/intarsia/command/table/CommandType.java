@@ -17,6 +17,7 @@ import static io.intarsia.command.table.CommandGroup.VMS;
 import static io.intarsia.command.table.CommandGroup.VM_BACKUP;
 import static io.intarsia.command.table.JvmProfile.DISK_SERVER;
 import static io.intarsia.command.table.JvmProfile.EDITOR;
+import static io.intarsia.command.table.JvmProfile.PATCHER;
 import static io.intarsia.command.table.JvmProfile.IMPORT;
 import static io.intarsia.command.table.JvmProfile.SNAPSHOT;
 import static io.intarsia.command.table.JvmProfile.STANDARD;
@@ -140,7 +141,7 @@ public enum CommandType {
   CACHE(DISKS, NO_MIRROR, STANDARD, it -> new CacheCommand(it)),
 
   EDIT(MODIFY, NO_MIRROR.writing(), EDITOR),
-  PATCH(MODIFY, NO_MIRROR.writing(), STANDARD),
+  PATCH(MODIFY, NO_MIRROR.writing(), PATCHER),
   REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
   OUTDATED(MODIFY, ANY_STORE, STANDARD, it -> new OutdatedCommand(it)),
   PROVENANCE(MODIFY, ANY_STORE, STANDARD, it -> new ProvenanceCommand(it)),

@@ -10,6 +10,8 @@ public enum JvmProfile {
   IMPORT(112),
   /** Serves an image's files and disks to a command that waits for each request. */
   EDITOR(224),
+  /** Several jobs keep their images' trees for a while, beside the advisories. */
+  PATCHER(512),
   /** Frequent pauses would stall the VMs that a server's disks belong to. */
   DISK_SERVER(360),
   /** Also waits out outages, because a guest survives a long wait better than an I/O error. */

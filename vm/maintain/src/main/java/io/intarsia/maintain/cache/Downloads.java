@@ -37,8 +37,7 @@ public final class Downloads {
   private static final String FETCHED = "fetched";
 
   private static final Pattern LIST =
-      Pattern.compile(
-          "fetched|srcpkgcache\\.bin|lists/(?!lock$)[^/]+|dnf/(?!.*(@System|\\.pid$|/packages/)).+");
+      Pattern.compile("fetched|lists/(?!lock$)[^/]+|dnf/(?!.*(@System|\\.pid$|/packages/)).+");
 
   /** One of the groups is the package's name. */
   private static final Pattern PACKAGE =
@@ -46,9 +45,11 @@ public final class Downloads {
           "archives/([^/_]+)_[^/]+\\.deb|dnf/[^/]+/packages/([^/]+)(?:-[^/-]+){2}\\.rpm");
 
   private static final int MAX_DEPTH = 4;
+  private static final int MAX_STATUS_BYTES = 64 << 20;
 
   private final PackageCache cache;
   private final Backend backend;
+  private final ImageFiles system;
   private final Path scripts;
   private final boolean isTrusted;
   private final @Nullable String sources;
@@ -64,6 +65,7 @@ public final class Downloads {
       throws IOException {
     this.cache = cache;
     this.backend = backend;
+    this.system = system;
     this.scripts = scripts;
     this.isTrusted = isTrusted;
     this.sources = cache.isEnabled() ? SourceSettings.digest(system) : null;
@@ -75,17 +77,46 @@ public final class Downloads {
     return sources;
   }
 
-  /** Provides the lists that another image has fetched, and returns whether there are any. */
-  public boolean takeLists() throws IOException {
+  /**
+   * Provides the lists that another image has fetched, and returns whether there are any.
+   *
+   * @param offered the records of other Debian packages that may be installed
+   */
+  public boolean takeLists(String offered) throws IOException {
     if (shelf != null && FETCHED.equals(shelf.result) && !hasSharedLists) {
+      AptLists lists = shelf.aptLists;
+      String status = lists == null ? null : system.read("/var/lib/dpkg/status", MAX_STATUS_BYTES);
+      if (lists != null && status != null) {
+        shorten(shelf, lists, status + "\n" + offered);
+      }
       provide(shelf, LIST.asMatchPredicate());
       hasSharedLists = true;
     }
     return hasSharedLists;
   }
 
-  /** Runs a script that needs the lists. If it is the first to fetch them, the others wait. */
-  public <T> T withLists(IoSupplier<T> script) throws IOException {
+  /** A list without a Release file stays whole, because it stands for its repository's state. */
+  private void shorten(Shelf from, AptLists lists, String packages) throws IOException {
+    Path directory = scripts.resolve("cache");
+    createDirectories(directory.resolve("lists"));
+    Map<String, Path> targets = new HashMap<>();
+    for (String path : from.files.keySet()) {
+      if (path.endsWith("_Packages") && hasRelease(from, path)) {
+        targets.put(path, directory.resolve(path));
+      }
+    }
+    lists.write(packages, targets);
+    Files.createFile(directory.resolve("shortened"));
+  }
+
+  private static boolean hasRelease(Shelf shelf, String list) {
+    return shelf.files.keySet().stream()
+        .anyMatch(path ->
+            path.endsWith("Release") && list.startsWith(path.replaceFirst("(In)?Release$", "")));
+  }
+
+  /** Runs a script after {@link #takeLists}. If it is the first to fetch them, the others wait. */
+  public <T> T withLists(String offered, IoSupplier<T> script) throws IOException {
     if (shelf != null && isTrusted) {
       shelf.lock();
       try {
@@ -93,6 +124,7 @@ public final class Downloads {
           shelf.result = ""; // after a failure, each image tries for itself
           T result = script.get();
           hasSharedLists = collect(shelf, LIST) && shelf.files.containsKey(FETCHED);
+          shelf.aptLists = hasSharedLists ? AptLists.read(shelf.files) : null;
           shelf.result = hasSharedLists ? FETCHED : "";
           return result;
         }
@@ -100,7 +132,7 @@ public final class Downloads {
         shelf.lock.unlock();
       }
     }
-    takeLists();
+    takeLists(offered);
     return script.get();
   }
 
@@ -184,7 +216,7 @@ public final class Downloads {
             file.transferTo(out);
           }
           Files.setAttribute(copy, "unix:mode", 0644);
-          // apt's cache is valid only while the lists keep their times.
+          // The package managers judge the age of a list by its time.
           FileStatus.Time time = status.modified();
           Files.setLastModifiedTime(
               copy, FileTime.from(Instant.ofEpochSecond(time.seconds(), time.nanos())));

@@ -40,6 +40,8 @@ public final class PackageCache implements Closeable {
     /** What the files' producer has reported; null before the first one has finished. */
     volatile @Nullable String result;
 
+    volatile @Nullable AptLists aptLists;
+
     void lock() throws IOException {
       Waits.await("another image's download", lock::lockInterruptibly);
     }

@@ -65,7 +65,7 @@ final class UpdateScript {
   }
 
   UpdatePlan plan() throws IOException {
-    return downloads.withLists(this::planWithoutWithdrawn);
+    return downloads.withLists("", this::planWithoutWithdrawn);
   }
 
   /** What the next check would find in the updated system. */

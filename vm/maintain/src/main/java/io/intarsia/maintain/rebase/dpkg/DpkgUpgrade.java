@@ -21,6 +21,7 @@ import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -112,12 +113,13 @@ public final class DpkgUpgrade implements PackageUpgrade {
   /** Returns the script's exit status. */
   private int upgradeOnline(PackageDirectory directory, Progress progress) throws IOException {
     Downloads downloads = directory.downloads();
+    String index = SystemFiles.text(Files.readAllBytes(directory.path().resolve("Packages")));
     progress.begin("fetching package lists", -1);
     int status =
-        downloads.takeLists()
+        downloads.takeLists(index)
             ? 0
             : downloads.withLists(
-                () -> directory.runSilently("apt.sh", List.of("lists", "online")));
+                index, () -> directory.runSilently("apt.sh", List.of("lists", "online")));
     progress.end();
     if (status != 0) {
       return status;

@@ -75,7 +75,7 @@ public final class RpmUpgrade implements PackageUpgrade {
       progress.end();
       requireBootLoader(archives, mounted);
       if (options.online()) {
-        directory.downloads().takeLists();
+        directory.downloads().takeLists("");
       }
       String program = frontEnd.name().toLowerCase(Locale.ROOT);
       List<String> arguments = List.of(program, excludesDocumentation() ? "nodocs" : "docs");

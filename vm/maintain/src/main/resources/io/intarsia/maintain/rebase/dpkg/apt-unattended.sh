@@ -20,6 +20,8 @@ Dir::Cache::archives "/run/cache/archives";
 Dir::Cache::pkgcache "/run/cache/pkgcache.bin";
 Dir::Cache::srcpkgcache "/run/cache/srcpkgcache.bin";
 Acquire::Languages "none";
+Acquire::GzipIndexes "false";
+APT::Install-Suggests "false";
 Acquire::IndexTargets::deb-src::Sources::DefaultEnabled "false";
 APT::Update::Error-Mode "any";
 APT::Get::Download-Only "false";
@@ -42,9 +44,11 @@ refresh() { # OPTION...
   test $refreshed = 0 && ! grep -q '^W: Failed to fetch' /run/refresh.log
 }
 
-# Fetches the lists of the system's sources, unless this or another image has.
+# Fetches the lists of the system's sources, unless this or another image has. Those of another
+# image are shortened to what this one's packages may depend on.
 fetch_lists() {
   test ! -e /run/cache/fetched || test -e /run/packages/stale || return 0
+  test ! -e /run/cache/shortened || rm -f /run/cache/shortened /run/cache/lists/*_*
   refresh && : >/run/cache/fetched
 }
 
