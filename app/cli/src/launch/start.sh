@@ -69,11 +69,13 @@ start() {
   # Its peak memory is 17 MB lower if full collections leave no garbage in place.
   # The frames and buffers of a backup or a transfer outlive a young collection, so allocating them in the old generation saves copying them.
   # A disk server repeats one short path for hours, and a VM waits for each pass, so it leaves the interpreter soon.
+  # The trees that a rebase compares outlive many collections of a small young generation.
   # LauncherTest checks these cases against the profiles in CommandType.
   case $command_word in
   backup) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
     -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:C1MaxInlineSize=10
     -XX:MarkSweepDeadRatio=0 -XX:PretenureSizeThreshold=256k" ;;
+  patch) tuning=-Xmn96m ;;
   push | pull) tuning=-XX:PretenureSizeThreshold=256k ;;
   edit | nbd | node | mount | run | start | test-boot) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
     -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;

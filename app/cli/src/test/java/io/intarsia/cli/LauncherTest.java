@@ -16,11 +16,13 @@ import picocli.CommandLine.Model.OptionSpec;
 class LauncherTest {
   private static final String EARLY_COMPILATION = "-XX:Tier3InvocationThreshold=200";
   private static final String PRETENURING = "-XX:PretenureSizeThreshold=256k";
+  private static final String LARGE_YOUNG = "-Xmn96m";
   private static final String CLUSTER_CACHE = "-XX:AOTCache=/cluster.aot";
 
   private static List<String> expected(JvmProfile profile) {
     return switch (profile) {
-      case STANDARD, IMPORT, PATCHER, WEB_SERVER -> List.of();
+      case STANDARD, IMPORT, WEB_SERVER -> List.of();
+      case PATCHER -> List.of(LARGE_YOUNG);
       case SNAPSHOT -> List.of(EARLY_COMPILATION, PRETENURING);
       case TRANSFER -> List.of(PRETENURING);
       case SUPERVISOR -> List.of(CLUSTER_CACHE);
@@ -82,7 +84,7 @@ class LauncherTest {
         new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(output).endsWith("Main " + line + "\n");
     List<String> options = new ArrayList<>(List.of(output.split(" ")));
-    options.retainAll(List.of(EARLY_COMPILATION, PRETENURING, CLUSTER_CACHE));
+    options.retainAll(List.of(EARLY_COMPILATION, PRETENURING, LARGE_YOUNG, CLUSTER_CACHE));
     return options;
   }
 }

@@ -84,11 +84,7 @@ public final class Downloads {
    */
   public boolean takeLists(String offered) throws IOException {
     if (shelf != null && FETCHED.equals(shelf.result) && !hasSharedLists) {
-      AptLists lists = shelf.aptLists;
-      String status = lists == null ? null : system.read("/var/lib/dpkg/status", MAX_STATUS_BYTES);
-      if (lists != null && status != null) {
-        shorten(shelf, lists, status + "\n" + offered);
-      }
+      shorten(shelf, offered);
       provide(shelf, LIST.asMatchPredicate());
       hasSharedLists = true;
     }
@@ -96,7 +92,12 @@ public final class Downloads {
   }
 
   /** A list without a Release file stays whole, because it stands for its repository's state. */
-  private void shorten(Shelf from, AptLists lists, String packages) throws IOException {
+  private void shorten(Shelf from, String offered) throws IOException {
+    AptLists lists = from.aptLists;
+    String status = lists == null ? null : system.read("/var/lib/dpkg/status", MAX_STATUS_BYTES);
+    if (lists == null || status == null) {
+      return;
+    }
     Path directory = scripts.resolve("cache");
     createDirectories(directory.resolve("lists"));
     Map<String, Path> targets = new HashMap<>();
@@ -105,7 +106,7 @@ public final class Downloads {
         targets.put(path, directory.resolve(path));
       }
     }
-    lists.write(packages, targets);
+    lists.write(status + "\n" + offered, targets);
     Files.createFile(directory.resolve("shortened"));
   }
 
@@ -126,6 +127,7 @@ public final class Downloads {
           hasSharedLists = collect(shelf, LIST) && shelf.files.containsKey(FETCHED);
           shelf.aptLists = hasSharedLists ? AptLists.read(shelf.files) : null;
           shelf.result = hasSharedLists ? FETCHED : "";
+          shorten(shelf, offered);
           return result;
         }
       } finally {

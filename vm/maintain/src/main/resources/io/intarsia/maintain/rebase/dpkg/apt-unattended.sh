@@ -38,14 +38,14 @@ apt() {
 # Fails unless all lists were fetched. An apt that predates Error-Mode only prints a warning.
 # shellcheck disable=SC2120
 refresh() { # OPTION...
-  apt update "$@" >/run/refresh.log 2>&1
+  apt update -o pkgCacheFile::Generate=false "$@" >/run/refresh.log 2>&1
   refreshed=$?
   cat /run/refresh.log
   test $refreshed = 0 && ! grep -q '^W: Failed to fetch' /run/refresh.log
 }
 
-# Fetches the lists of the system's sources, unless this or another image has. Those of another
-# image are shortened to what this one's packages may depend on.
+# Fetches the lists of the system's sources, unless this or another image has. The host may
+# have shortened them to what this one's packages could depend on.
 fetch_lists() {
   test ! -e /run/cache/fetched || test -e /run/packages/stale || return 0
   test ! -e /run/cache/shortened || rm -f /run/cache/shortened /run/cache/lists/*_*

@@ -151,7 +151,7 @@ pin_recommended() {
 prepare() {
   echo "deb [trusted=yes] file:$from ./" >/run/base.list
   dpkg --set-selections <$from/released &&
-    refresh -o Dir::Etc::sourceparts=/dev/null -o APT::Get::List-Cleanup=false -o pkgCacheFile::Generate=false &&
+    refresh -o Dir::Etc::sourceparts=/dev/null -o APT::Get::List-Cleanup=false &&
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
