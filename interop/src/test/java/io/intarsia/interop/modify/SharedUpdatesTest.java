@@ -123,7 +123,7 @@ class SharedUpdatesTest {
   }
 
   @Test
-  void anUpdateIsFoundInASuiteThatWasEmpty() {
+  void anUpdateIsFoundInASuiteThatWasEmptyOrHasNoHashes() {
     mirror.release("stable", "Version: 1");
     mirror.release("updates", "Version: 2");
     String sources =
@@ -135,6 +135,13 @@ class SharedUpdatesTest {
 
     mirror.publish("app", "2");
     mirror.release("updates", "Version: 2");
+    patch(cli, "base", "released");
+
+    String updates = "apt/mirror/dists/updates/";
+    Tool.script(directory, "sed -i '/^SHA256/,$d' " + updates + "Release");
+    patch(cli, "base", "current");
+    mirror.publish("app", "3");
+    Tool.script(directory, "cp apt/mirror/Packages " + updates + "main/binary-*/");
     patch(cli, "base", "released");
   }
 
@@ -173,9 +180,20 @@ class SharedUpdatesTest {
     patch(cli, "--all --jobs 1", "released", "released", "incomplete");
     assertThat(AptMirror.installed(cli, "stranger")).containsExactly("app 1");
 
-    Run idle = patch(cli, "first second --jobs 1", "current", "current");
+    Run idle = patch(cli, "first second --jobs 2", "current", "current");
     assertThat(idle.mounts).as("one looks for both").isEqualTo(1);
     assertThat(idle.requests).noneMatch(request -> request.startsWith("host"));
+  }
+
+  @Test
+  void imagesThatResolveANameDifferentlyShareNothing() {
+    String source =
+        "sed -i s/127.0.0.1/mirror.test/ etc/apt/sources.list; echo %s mirror.test >etc/hosts";
+    cli.good(
+        "checkin", mirror.disk("near", source.formatted("127.0.0.1 localhost"), "app_1"), "near");
+    cli.good("checkin", mirror.disk("far", source.formatted("127.0.1.1"), "app_1"), "far");
+    mirror.publish("app", "2");
+    patch(cli, "near far --jobs 1", "released", "incomplete");
   }
 
   @Test

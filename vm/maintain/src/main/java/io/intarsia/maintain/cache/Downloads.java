@@ -5,6 +5,7 @@ import io.intarsia.bytes.IoSupplier;
 import io.intarsia.maintain.agent.FileStatus;
 import io.intarsia.maintain.agent.ImageFile;
 import io.intarsia.maintain.agent.ImageFiles;
+import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.backend.Backend;
 import io.intarsia.maintain.cache.PackageCache.Shelf;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public final class Downloads {
       Pattern.compile(
           "archives/([^/_]+)_[^/]+\\.deb|dnf/[^/]+/packages/([^/]+)(?:-[^/-]+){2}\\.rpm");
 
+  private static final Pattern HASHES = Pattern.compile("(?m)^SHA(256|512):");
   private static final int MAX_DEPTH = 4;
   private static final int MAX_STATUS_BYTES = 64 << 20;
 
@@ -91,7 +93,10 @@ public final class Downloads {
     return hasSharedLists;
   }
 
-  /** A list without a Release file stays whole, because it stands for its repository's state. */
+  /**
+   * A list without a hash in a Release file stays whole, because it stands for its repository's
+   * state.
+   */
   private void shorten(Shelf from, String offered) throws IOException {
     AptLists lists = from.aptLists;
     String status = lists == null ? null : system.read("/var/lib/dpkg/status", MAX_STATUS_BYTES);
@@ -102,7 +107,7 @@ public final class Downloads {
     createDirectories(directory.resolve("lists"));
     Map<String, Path> targets = new HashMap<>();
     for (String path : from.files.keySet()) {
-      if (path.endsWith("_Packages") && hasRelease(from, path)) {
+      if (path.endsWith("_Packages") && hasHash(from, path)) {
         targets.put(path, directory.resolve(path));
       }
     }
@@ -110,10 +115,15 @@ public final class Downloads {
     Files.createFile(directory.resolve("shortened"));
   }
 
-  private static boolean hasRelease(Shelf shelf, String list) {
-    return shelf.files.keySet().stream()
-        .anyMatch(path ->
-            path.endsWith("Release") && list.startsWith(path.replaceFirst("(In)?Release$", "")));
+  private static boolean hasHash(Shelf shelf, String list) throws IOException {
+    for (Map.Entry<String, Path> file : shelf.files.entrySet()) {
+      if (file.getKey().endsWith("Release")
+          && list.startsWith(file.getKey().replaceFirst("(In)?Release$", ""))
+          && HASHES.matcher(RawText.of(Files.readAllBytes(file.getValue()))).find()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Runs a script after {@link #takeLists}. If it is the first to fetch them, the others wait. */

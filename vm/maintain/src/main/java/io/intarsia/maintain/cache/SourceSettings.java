@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,7 @@ final class SourceSettings {
           "/usr/bin/rpm",
           "/var/lib/dpkg/arch",
           "/etc/os-release",
-          "/etc/pki/rpm-gpg",
-          "/etc/hosts");
+          "/etc/pki/rpm-gpg");
 
   private static final List<String> CERTIFICATES =
       List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt");
@@ -48,8 +48,9 @@ final class SourceSettings {
       Pattern.compile("(?i)acquire|\\bdir\\b|architecture|key|hashes|allow(un|ins)|include");
 
   /** The system's own name, which differs between images, is on such lines of /etc/hosts. */
-  private static final Pattern OWN_NAME =
-      Pattern.compile("(?m)^(127\\.0\\.1\\.1|.*localhost).*\n?");
+  private static final Pattern OWN_NAME = Pattern.compile("127\\.0\\.1\\.1\\s.*|.*localhost.*");
+
+  private static final Pattern NOT_IN_NAME = Pattern.compile("[^\\w.-]+");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^[ \t]*(#(?!include|clear)|//).*\n?");
   private static final Pattern PATH = Pattern.compile("/[\\w./+@-]{1,500}");
@@ -64,6 +65,7 @@ final class SourceSettings {
   private final MessageDigest digest = MessageDigests.sha256();
   private final Deque<String> waiting = new ArrayDeque<>();
   private final Set<String> seen = new HashSet<>();
+  private final Set<String> words = new HashSet<>();
 
   private SourceSettings(ImageFiles files) {
     this.files = files;
@@ -79,7 +81,31 @@ final class SourceSettings {
         return null;
       }
     }
+    if (!settings.addHosts()) {
+      return null;
+    }
     return HexFormat.of().formatHex(settings.digest.digest());
+  }
+
+  /** Leaves out the lines with the system's own name, unless a setting has one of their names. */
+  private boolean addHosts() throws IOException {
+    String hosts =
+        files.target("/etc/hosts") == null
+            ? ""
+            : files.read(files.resolve("/etc/hosts"), MAX_FILE_BYTES);
+    if (hosts == null) {
+      return false;
+    }
+    for (String line : hosts.toLowerCase(Locale.ROOT).lines().toList()) {
+      if (!OWN_NAME.matcher(line).matches()
+          || NOT_IN_NAME
+              .splitAsStream(line)
+              .skip(1)
+              .anyMatch(name -> !name.isEmpty() && words.contains(name))) {
+        digest.update(RawText.bytes(line + "\n"));
+      }
+    }
+    return true;
   }
 
   private void visit(String path) {
@@ -101,9 +127,7 @@ final class SourceSettings {
     if (content == null) {
       return false;
     }
-    if (path.equals("/etc/hosts")) {
-      content = OWN_NAME.matcher(content).replaceAll("");
-    } else if (isSetting && !path.matches(".*\\.(gpg|asc)~?")) {
+    if (isSetting && !path.matches(".*\\.(gpg|asc)~?")) {
       content = COMMENT.matcher(content).replaceAll("");
       if (path.startsWith("/etc/apt/apt.conf.d/") && !APT_OPTION.matcher(content).find()) {
         return true;
@@ -112,6 +136,7 @@ final class SourceSettings {
         return false;
       }
       PATH.matcher(content).results().limit(MAX_PATHS).forEach(name -> visit(name.group()));
+      words.addAll(List.of(NOT_IN_NAME.split(content.toLowerCase(Locale.ROOT))));
       if (content.contains("https:")) {
         CERTIFICATES.forEach(this::visit);
       }

@@ -2,127 +2,136 @@ package io.intarsia.maintain.update;
 
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.file.AtomicFile;
-import io.intarsia.bytes.file.CacheTag;
-import io.intarsia.bytes.security.MessageDigests;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.maintain.agent.RawText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of this host's earlier checks for updates, each with the state of its repositories.
- * They are not in the store, where whoever may add a version could choose what the host fetches.
- * Serves one run, and is thread-safe.
+ * The results of this host's earlier checks for updates, and whether they still hold. They are not
+ * in the store, where whoever may add a version could choose what the host fetches. Serves one run,
+ * and is thread-safe.
  */
 public final class KnownPlans {
   public static final int MAX_INDEX_BYTES = RepositoryIndex.MAX_BYTES;
 
-  /** Bounds the cache, and the effect of anything that the indexes do not show. */
-  private static final Duration MAX_AGE = Duration.ofDays(30);
+  /** The image that is mounted to check some sources for all others. */
+  private record Claim(String inputs, CountDownLatch finished) {}
 
-  /** The last line of a complete file. */
-  private static final String END = "end";
-
-  private final Path directory;
+  private final PlanFiles files;
   private final IoFunction<String, byte[]> download;
   private final boolean rechecks;
 
-  /** The digests that the host or a trusted image has seen in this run; empty after a failure. */
-  private final Map<String, String> current = new ConcurrentHashMap<>();
+  /** The digests of the indexes that the host has fetched, by URL; empty after a failure. */
+  private final Map<String, String> fetched = new ConcurrentHashMap<>();
+
+  /** The states that trusted images have confirmed in this run, by their sources. */
+  private final Map<String, String> states = new ConcurrentHashMap<>();
+
+  private final Map<String, Claim> claims = new ConcurrentHashMap<>();
 
   /**
    * @param download gets a URL, without following redirects
    * @param rechecks whether to disregard what earlier runs have found
    */
   public KnownPlans(Path directory, IoFunction<String, byte[]> download, boolean rechecks) {
-    this.rechecks = rechecks;
-    this.directory = directory;
+    this.files = new PlanFiles(directory);
     this.download = download;
-    deleteOld();
-  }
-
-  private void deleteOld() {
-    Instant oldest = Instant.now().minus(MAX_AGE);
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path file : files) {
-        if (Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
-          Files.deleteIfExists(file);
-        }
-      }
-    } catch (IOException e) {
-      DebugLog.ignored("cannot delete old checks for updates", e);
-    }
+    this.rechecks = rechecks;
   }
 
   /**
-   * The plan that was saved for these inputs, if its repositories are unchanged.
+   * The plan that was saved for these inputs, if its repositories are unchanged. After a null,
+   * others may wait until the caller has called {@link #save} or {@link #finish}.
    *
-   * @param isTrusted whether the host may fetch the image's URLs
+   * @param isTrusted whether the host may fetch the image's URLs, and others may rely on its check
    */
-  @Nullable UpdatePlan find(String inputs, boolean isTrusted) {
+  @Nullable UpdatePlan find(String inputs, boolean isTrusted) throws IOException {
+    UpdatePlan plan = rechecks ? UpdatePlan.UNKNOWN : files.read(inputs);
+    if (!plan.isRepeatable()) {
+      return null;
+    }
+    String sources = plan.value("sources");
+    if (!states.containsKey(sources) && hasSameIndexes(plan, isTrusted)) {
+      confirm(plan, isTrusted);
+      return plan;
+    }
+    Claim own = new Claim(inputs, new CountDownLatch(1));
+    Claim other =
+        isTrusted && !states.containsKey(sources)
+            ? claims.putIfAbsent(sources, own)
+            : claims.get(sources);
+    if (other != null) {
+      Waits.await("another image's check for updates", other.finished::await);
+    }
+    return plan.value("state").equals(states.get(sources)) ? plan : null;
+  }
+
+  private boolean hasSameIndexes(UpdatePlan plan, boolean isTrusted) {
+    List<String> indexes = plan.values("index");
+    return !indexes.isEmpty()
+        && indexes.stream()
+            .allMatch(index -> {
+              String[] fields = index.split(" ", 2);
+              String url = fields[fields.length - 1];
+              return index.equals(UpdatePlan.LOCAL)
+                  || fields[0].equals(
+                      isTrusted
+                          ? fetched.computeIfAbsent(url, this::fetchDigest)
+                          : fetched.get(url));
+            });
+  }
+
+  private String fetchDigest(String url) {
+    RepositoryIndex index = fetch(url);
+    // apt prefers an InRelease file, which a repository may have got since.
+    return index == null
+            || index.mayHaveExpired()
+            || (url.endsWith("/Release")
+                && fetch(url.replaceFirst("Release$", "InRelease")) != null)
+        ? ""
+        : index.digest();
+  }
+
+  private @Nullable RepositoryIndex fetch(String url) {
     try {
-      List<String> lines = Files.readAllLines(file(inputs));
-      UpdatePlan plan = new UpdatePlan(lines);
-      return !rechecks
-              && lines.contains(END)
-              && plan.isRepeatable()
-              && plan.indexes().stream().allMatch(index -> isCurrent(index, isTrusted))
-          ? plan
-          : null;
+      return new RepositoryIndex(RawText.of(download.apply(url)));
     } catch (IOException e) {
-      DebugLog.ignored("no earlier check for updates", e);
+      DebugLog.ignored("the host cannot fetch a repository's index", e);
       return null;
     }
   }
 
-  private boolean isCurrent(RepositoryIndex index, boolean isTrusted) {
-    String digest =
-        isTrusted && index.isUrl()
-            ? current.computeIfAbsent(index.name(), this::fetchDigest)
-            : current.get(index.name());
-    return index.equals(RepositoryIndex.LOCAL) || index.digest().equals(digest);
-  }
-
-  private String fetchDigest(String url) {
-    try {
-      String content = RawText.of(download.apply(url));
-      return RepositoryIndex.mayHaveExpired(content)
-          ? ""
-          : RepositoryIndex.of(url, content).digest();
-    } catch (IOException e) {
-      DebugLog.ignored("the host cannot check a repository", e);
-      return "";
+  private void confirm(UpdatePlan plan, boolean isTrusted) {
+    if (isTrusted && plan.isRepeatable() && !plan.value("sources").equals(UpdatePlan.LOCAL)) {
+      states.put(plan.value("sources"), plan.value("state"));
     }
   }
 
-  /** A failure only costs the next run a check. */
+  /** For a check that begins. If it fails, the earlier plan must not return. */
+  void forget(String inputs) {
+    files.delete(inputs);
+  }
+
   void save(String inputs, UpdatePlan plan, boolean isTrusted) {
-    if (!plan.isRepeatable()) {
-      return;
+    confirm(plan, isTrusted);
+    if (plan.isRepeatable()) {
+      files.write(inputs, plan);
     }
-    if (isTrusted) {
-      plan.indexes().forEach(index -> current.put(index.name(), index.digest()));
-    }
-    try {
-      CacheTag.add(Files.createDirectories(directory));
-      AtomicFile.replace(file(inputs), file -> Files.write(file, plan.with(List.of(END)).lines()));
-    } catch (IOException e) {
-      DebugLog.ignored("cannot save a check for updates", e);
-    }
+    finish(inputs);
   }
 
-  private Path file(String inputs) {
-    byte[] digest = MessageDigests.sha256().digest(inputs.getBytes(StandardCharsets.UTF_8));
-    return directory.resolve(HexFormat.of().formatHex(digest));
+  /** Ends the wait of others for the check of these inputs. */
+  void finish(String inputs) {
+    for (Claim claim : claims.values()) {
+      if (claim.inputs.equals(inputs)) {
+        claim.finished.countDown();
+      }
+    }
   }
 }

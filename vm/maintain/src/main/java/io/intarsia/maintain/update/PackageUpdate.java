@@ -98,12 +98,20 @@ public final class PackageUpdate {
   public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
       throws IOException {
     String settings = settings(version, request);
-    UpdatePlan known =
-        settings == null ? null : plans.find(id(version) + settings, isTrusted(version));
+    if (settings == null) {
+      return mountAndRun(version, request, null, progress);
+    }
+    String inputs = id(version) + settings;
+    UpdatePlan known = plans.find(inputs, isTrusted(version));
     if (known == null
         || !known.agreesWith(request.isWithdrawn())
         || commit(known, request) != null) {
-      return mountAndRun(version, request, settings, progress);
+      plans.forget(inputs);
+      try {
+        return mountAndRun(version, request, settings, progress);
+      } finally {
+        plans.finish(inputs);
+      }
     }
     known.values("warn").forEach(warning -> progress.note(version + ": " + warning));
     return new UpdateResult(known.pending(), known.omissions(), null);

@@ -10,37 +10,27 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The state of the file that changes with everything in a repository, such as {@code InRelease}.
- *
- * @param name its URL if the host can fetch the same file; otherwise a name that only images with
- *     the same source settings share
- */
-record RepositoryIndex(String name, String digest) {
+/** The file that changes with everything in a repository, such as {@code InRelease}. */
+record RepositoryIndex(String content) {
   static final int MAX_BYTES = 16 << 20;
 
-  /** A repository inside the image, which cannot change without it. */
-  static final RepositoryIndex LOCAL = new RepositoryIndex("local", "-");
-
-  /** Debian signs unchanged files again several times a day. */
   private static final Pattern RENEWED = Pattern.compile("(?m)^(Date|Valid-Until):.*");
-
   private static final String SIGNATURE = "\n-----BEGIN PGP SIGNATURE-----";
   private static final Pattern EXPIRY = Pattern.compile("(?m)^Valid-Until: *(.*)");
 
-  static RepositoryIndex of(String name, String content) {
-    int end = content.indexOf(SIGNATURE);
-    String lasting = RENEWED.matcher(end < 0 ? content : content.substring(0, end)).replaceAll("");
-    return new RepositoryIndex(
-        name, HexFormat.of().formatHex(MessageDigests.sha256().digest(RawText.bytes(lasting))));
+  String digest() {
+    return HexFormat.of().formatHex(MessageDigests.sha256().digest(RawText.bytes(content)));
   }
 
-  boolean isUrl() {
-    return name.matches("https?://.*");
+  /** Without dates and signature, which Debian renews several times a day. */
+  RepositoryIndex lasting() {
+    int end = content.indexOf(SIGNATURE);
+    return new RepositoryIndex(
+        RENEWED.matcher(end < 0 ? content : content.substring(0, end)).replaceAll(""));
   }
 
   /** Whether apt may refuse the file because of its age. */
-  static boolean mayHaveExpired(String content) {
+  boolean mayHaveExpired() {
     Matcher expiry = EXPIRY.matcher(content);
     try {
       return expiry.find()

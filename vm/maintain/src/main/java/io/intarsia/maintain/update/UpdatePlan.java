@@ -11,11 +11,20 @@ import java.util.stream.Stream;
 /**
  * What a check for updates has found.
  *
- * @param lines as {@code update.sh} reports them, except that an index is {@code index DIGEST
- *     NAME}, and that {@code withdrawn NAME VERSION} names what was left out
+ * <pre>
+ * withdrawn NAME VERSION  it was left out
+ * sources DIGEST          of the image's source settings
+ * state DIGESTS           of the lasting content of each index
+ * index DIGEST URL        for each index, provided that the host can fetch them all
+ * </pre>
+ *
+ * @param lines those that {@code update.sh} reports, and the ones above
  */
 record UpdatePlan(List<String> lines) {
   static final UpdatePlan UNKNOWN = new UpdatePlan(List.of());
+
+  /** For an index, or for all sources: inside the image, so unable to change without it. */
+  static final String LOCAL = "local";
 
   private static final Map<String, Cause> CAUSES =
       Map.of(
@@ -37,6 +46,11 @@ record UpdatePlan(List<String> lines) {
         .toList();
   }
 
+  /** The first of the {@link #values}, or empty. */
+  String value(String word) {
+    return values(word).stream().findFirst().orElse("");
+  }
+
   UpdatePlan with(List<String> more) {
     return new UpdatePlan(Stream.concat(lines.stream(), more.stream()).toList());
   }
@@ -56,16 +70,9 @@ record UpdatePlan(List<String> lines) {
     return all;
   }
 
-  List<RepositoryIndex> indexes() {
-    return values("index").stream()
-        .map(value -> value.split(" ", 2))
-        .map(fields -> new RepositoryIndex(fields[fields.length - 1], fields[0]))
-        .toList();
-  }
-
-  /** Whether it holds for as long as the image and its {@link #indexes} stay the same. */
+  /** Whether it holds for as long as the image and its repositories stay the same. */
   boolean isRepeatable() {
-    return values("unreachable").isEmpty() && !values("index").isEmpty();
+    return values("unreachable").isEmpty() && !value("state").isEmpty();
   }
 
   /** Whether a new check would leave out the same versions. */

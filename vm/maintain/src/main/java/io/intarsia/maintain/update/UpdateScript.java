@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@code update.sh} in an image, and collects what it reports. */
@@ -87,7 +88,7 @@ final class UpdateScript {
       List<String> found = plan.values("install").stream().filter(isWithdrawn).toList();
       if (found.isEmpty()) {
         return plan.with(withdrawn.stream().map(each -> "withdrawn " + each).toList())
-            .with(indexes(plan.values("list")));
+            .with(state(plan.values("list")));
       }
       if (!withdrawn.addAll(found)) {
         throw new LibraryException(
@@ -98,29 +99,35 @@ final class UpdateScript {
     }
   }
 
-  /** The lines for the state of all repositories; none if that of one is unknown. */
-  private List<String> indexes(List<String> reported) throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (String each : new TreeSet<>(reported)) {
-      RepositoryIndex index = lines.size() < MAX_INDEXES ? index(each.split(" ", 2)) : null;
-      if (index == null) {
+  /** The lines for the state of the repositories; none if that of one is unknown. */
+  private List<String> state(List<String> lists) throws IOException {
+    Set<String> remote = new TreeSet<>(lists);
+    if (remote.removeIf(each -> each.matches("\\S+ (file|copy):.*")) && remote.isEmpty()) {
+      return Stream.of("sources ", "state ", "index ")
+          .map(word -> word + UpdatePlan.LOCAL)
+          .toList();
+    }
+    if (sources == null || remote.isEmpty() || remote.size() > MAX_INDEXES) {
+      return List.of();
+    }
+    StringBuilder state = new StringBuilder();
+    List<String> indexes = new ArrayList<>();
+    for (String each : remote) {
+      String[] fields = each.split(" ", 2);
+      String content = directory.readCache(fields[0], RepositoryIndex.MAX_BYTES);
+      if (content == null) {
         return List.of();
       }
-      lines.add("index " + index.digest() + " " + index.name());
+      RepositoryIndex index = new RepositoryIndex(content);
+      state.append(index.lasting().digest());
+      if (fields.length == 2 && fields[1].matches("https?://[^@]*")) {
+        indexes.add("index " + index.digest() + " " + fields[1]);
+      }
     }
-    return lines;
-  }
-
-  private @Nullable RepositoryIndex index(String[] fileAndUrl) throws IOException {
-    String file = fileAndUrl[0];
-    String url = fileAndUrl[fileAndUrl.length - 1];
-    if (url.matches("(file|copy):.*")) {
-      return RepositoryIndex.LOCAL;
-    }
-    boolean isPublic = url.matches("https?://[^@]*");
-    String content =
-        isPublic || sources != null ? directory.readCache(file, RepositoryIndex.MAX_BYTES) : null;
-    return content == null ? null : RepositoryIndex.of(isPublic ? url : sources + file, content);
+    return Stream.concat(
+            Stream.of("sources " + sources, "state " + state),
+            indexes.size() == remote.size() ? indexes.stream() : Stream.empty())
+        .toList();
   }
 
   /** Returns what the upgrade has reported. */
@@ -142,7 +149,7 @@ final class UpdateScript {
             .output()
             .lines()
             .map(line -> line.replaceAll("\\p{Cc}", " "))
-            .filter(line -> !line.matches("(index|withdrawn) .*"))
+            .filter(line -> !line.matches("(index|sources|state|withdrawn) .*"))
             .map(line -> line.matches("(unreachable|warn) .*") ? directory.masked(line) : line)
             .toList());
   }

@@ -130,15 +130,17 @@ plan_security() {
   done
 }
 
-# Whether the system may get other files from a URL than the host does.
+# Whether the system may get other files from a URL than the host does, or accept them for less long.
 is_private() { # URL
   site=${1#*://} && site=${site%%[:/]*}
-  apt-config dump Acquire | grep -i proxy | grep -qviE '"(direct|false)?";$' ||
-    grep -rsF "$site" /etc/apt/auth.conf /etc/apt/auth.conf.d | grep -q . ||
-    grep -sv localhost /etc/hosts | grep -qwF "$site"
+  apt-config dump Acquire | grep -iE 'proxy|sslcert|max-validtime' | grep -qviE '"(direct|false)?";$' ||
+    grep -rqsi valid-until-max /etc/apt/sources.list /etc/apt/sources.list.d ||
+    grep -rqsF "$site" /etc/apt/auth.conf /etc/apt/auth.conf.d ||
+    grep -qsiE "[[:space:]]$site([[:space:]]|$)" /etc/hosts
 }
 
 # Reports the Release file of each source, even of one that has no packages yet, or else its Packages.
+# A Release file without hashes says nothing about them.
 indexes() {
   # shellcheck disable=SC2016
   apt-get -c /run/apt.conf indextargets --no-release-info --format '$(BASE_URI) $(METAKEY) $(FILENAME)' \
@@ -147,7 +149,7 @@ indexes() {
     file=${file#/run/cache/}
     stem=${file%$(echo "/$name" | sed 's,/[^/]*,_*,g')}
     for release in Release InRelease; do
-      test ! -e "${stem}_$release" || { file=${stem}_$release && name=$release; }
+      ! grep -qsE '^SHA(256|512):' "${stem}_$release" || { file=${stem}_$release && name=$release; }
     done
     case $base in
       file:* | copy:*) echo "list - $base" && continue ;;
