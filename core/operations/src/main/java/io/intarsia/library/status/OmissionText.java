@@ -27,7 +27,7 @@ public final class OmissionText {
       case UNREACHABLE ->
           "cannot read the repository "
               + names
-              + " (correct or remove it with 'intarsia edit'; a loopback or link-local address needs --allow-address)";
+              + " ('intarsia show NAME --attempt latest' has the cause; correct or remove the source with 'intarsia edit', or permit a loopback address with --allow-address)";
       case KEPT_BACK ->
           "a dependency prevents the update of "
               + names
