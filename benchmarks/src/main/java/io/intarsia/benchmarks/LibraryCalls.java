@@ -64,8 +64,8 @@ public final class LibraryCalls {
       serve(StoreLocation.of(store));
       return;
     }
-    try (ClusterLocation cluster =
-        new ClusterLocation(ClusterSettings.read(store, System.getenv(), System.err::println))) {
+    ClusterSettings settings = ClusterSettings.read(store, System.getenv(), System.err::println);
+    try (ClusterLocation cluster = new ClusterLocation(settings)) {
       serve(cluster);
     }
   }
