@@ -87,6 +87,7 @@ final class PartDisk extends AbstractSource implements WritableDisk {
   }
 
   private void store(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+    usage.written();
     change(
         offset,
         length,
@@ -96,11 +97,11 @@ final class PartDisk extends AbstractSource implements WritableDisk {
 
   @Override
   public void zero(long offset, long length) throws IOException {
+    usage.discarded();
     change(offset, length, (at, _, count) -> disk.zero(at, count));
   }
 
   private void change(long offset, long length, RangeAction action) throws IOException {
-    usage.written();
     forEachRange(
         offset,
         length,

@@ -15,6 +15,7 @@ public final class PartUsage {
   private int running;
   private boolean wasUsed;
   private long writes;
+  private boolean ignoresDiscards;
   private @Nullable IOException writeFailure;
 
   public PartUsage(Mask credentials) {
@@ -62,6 +63,15 @@ public final class PartUsage {
 
   synchronized void written() {
     writes++;
+  }
+
+  synchronized void discarded() {
+    writes += ignoresDiscards ? 0 : 1;
+  }
+
+  /** From now on, discards do not count as writes. */
+  public synchronized void ignoreDiscards() {
+    ignoresDiscards = true;
   }
 
   public synchronized long writes() {

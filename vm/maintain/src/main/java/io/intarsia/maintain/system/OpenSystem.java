@@ -149,12 +149,17 @@ public final class OpenSystem implements AutoCloseable {
       return chroot.run(command, variables, streams, timeout, scripts, List.of());
     }
     BindPoints points = new BindPoints(files());
-    try (Closeable _ = () -> withoutCounting(points::remove)) {
+    try (Closeable _ = () -> remove(points)) {
       for (Bind bind : chroot.binds()) {
         withoutCounting(() -> points.add(bind));
       }
       return chroot.run(command, variables, streams, timeout, scripts, points.mounts());
     }
+  }
+
+  private void remove(BindPoints points) throws IOException {
+    usage.ignoreDiscards(); // ext4 discards freed blocks in the background, even after a sync
+    withoutCounting(points::remove);
   }
 
   /** Hides the contents of the binds in a script's report. */
