@@ -75,7 +75,8 @@ start() {
   backup) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
     -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:C1MaxInlineSize=10
     -XX:MarkSweepDeadRatio=0 -XX:PretenureSizeThreshold=256k" ;;
-  patch) tuning=-Xmn96m ;;
+  patch) tuning="-Xmn192m -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
+    -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;
   push | pull) tuning=-XX:PretenureSizeThreshold=256k ;;
   edit | nbd | node | mount | run | start | test-boot) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
     -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;

@@ -16,13 +16,13 @@ import picocli.CommandLine.Model.OptionSpec;
 class LauncherTest {
   private static final String EARLY_COMPILATION = "-XX:Tier3InvocationThreshold=200";
   private static final String PRETENURING = "-XX:PretenureSizeThreshold=256k";
-  private static final String LARGE_YOUNG = "-Xmn96m";
+  private static final String LARGE_YOUNG = "-Xmn192m";
   private static final String CLUSTER_CACHE = "-XX:AOTCache=/cluster.aot";
 
   private static List<String> expected(JvmProfile profile) {
     return switch (profile) {
       case STANDARD, IMPORT, WEB_SERVER -> List.of();
-      case PATCHER -> List.of(LARGE_YOUNG);
+      case PATCHER -> List.of(LARGE_YOUNG, EARLY_COMPILATION);
       case SNAPSHOT -> List.of(EARLY_COMPILATION, PRETENURING);
       case TRANSFER -> List.of(PRETENURING);
       case SUPERVISOR -> List.of(CLUSTER_CACHE);

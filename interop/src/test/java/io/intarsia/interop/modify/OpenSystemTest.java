@@ -123,6 +123,7 @@ class OpenSystemTest {
         """
         env >/environment; cat >/input; ls /dev >/devices
         mount -o remount,exec /tmp /tmp
+        dd if=/input of=/dev/null conv=fsync 2>/dev/null # the kernel would refuse to sync this device
         if mount -t tmpfs none /tmp || grep 192.0.2.1 /etc/resolv.conf; then exit 1; fi 2>/dev/null
         echo to-output; echo to-errors >&2
         """;

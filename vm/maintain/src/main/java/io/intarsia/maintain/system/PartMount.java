@@ -29,8 +29,11 @@ final class PartMount {
 
   /**
    * The {@code directory} is the agent's path, and a null Btrfs {@code subvolume} is the default.
+   *
+   * @param isTemporary whether the changes are discarded after a crash
    */
-  static void mount(Backend backend, Part part, String directory, @Nullable String subvolume)
+  static void mount(
+      Backend backend, Part part, String directory, @Nullable String subvolume, boolean isTemporary)
       throws IOException {
     String type = part.fileSystem().type();
     String device = "/dev/" + backend.device(part);
@@ -43,7 +46,12 @@ final class PartMount {
           .agent()
           .ownFiles()
           .call(
-              Call.MOUNT, device, directory, type, MS_NODEV | MS_NOATIME, options(type, subvolume));
+              Call.MOUNT,
+              device,
+              directory,
+              type,
+              MS_NODEV | MS_NOATIME,
+              options(type, subvolume, isTemporary));
     } catch (SystemCallException e) {
       if (!e.is(ENODEV) || !backend.mountWithoutDriver(part, directory)) {
         throw new LibraryException(reason(e, type), e);
@@ -62,7 +70,8 @@ final class PartMount {
         : failure.reason();
   }
 
-  static String options(String type, @Nullable String subvolume) throws LibraryException {
+  static String options(String type, @Nullable String subvolume, boolean isTemporary)
+      throws LibraryException {
     if (subvolume != null && subvolume.contains(",")) {
       throw new LibraryException( // the rest would be options, such as other devices to mount
           "subvolume '" + subvolume + "' cannot be mounted: its name contains a comma");
@@ -76,6 +85,9 @@ final class PartMount {
       case "xfs" -> options.addAll(List.of("discard", "nouuid"));
       case "btrfs" -> options.add("discard=sync");
       default -> {}
+    }
+    if (isTemporary && type.equals("ext4")) {
+      options.add("noauto_da_alloc"); // or each file that a package replaces is written at once
     }
     if (subvolume != null) {
       options.add("subvol=" + subvolume);

@@ -26,8 +26,15 @@ import org.jspecify.annotations.Nullable;
  * through the agent.
  */
 public final class ScriptDirectory implements AutoCloseable {
+  /** With {@code LC_ALL=C.UTF-8}, each of thousands of small programs would load twelve files. */
   private static final Map<String, String> VARIABLES =
-      Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C.UTF-8");
+      Map.of(
+          "PATH", "/usr/sbin:/usr/bin:/sbin:/bin",
+          "LC_ALL", "",
+          "LANG", "C",
+          "LC_MESSAGES", "C",
+          "LC_COLLATE", "C",
+          "LC_CTYPE", "C.UTF-8");
 
   private final OpenSystem system;
   private final Duration timeout;

@@ -52,6 +52,7 @@ final class SystemMounts {
   private final Backend backend;
   private final LiveDisk disk;
   private final MountPlan plan;
+  private final boolean isTemporary;
   private final ImageFiles own;
   private final ImageFiles files;
   private final List<Mounted> mounted = new ArrayList<>();
@@ -59,7 +60,9 @@ final class SystemMounts {
   private final List<Fstab.Line> unavailable = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  SystemMounts(Backend backend, LiveDisk disk, MountPlan plan) {
+  /** The changes to a temporary disk need not survive a crash. */
+  SystemMounts(Backend backend, LiveDisk disk, MountPlan plan, boolean isTemporary) {
+    this.isTemporary = isTemporary;
     this.backend = backend;
     this.disk = disk;
     this.plan = plan;
@@ -181,7 +184,7 @@ final class SystemMounts {
   private void mount(Part part, String directory, @Nullable String subvolume) throws IOException {
     part.requireNoSnapshot(plan.layout().partitions());
     try {
-      PartMount.mount(backend, part, backend.root() + directory, subvolume);
+      PartMount.mount(backend, part, backend.root() + directory, subvolume, isTemporary);
     } catch (LibraryException e) {
       throw backend.agent().hasFailed()
           ? e

@@ -105,7 +105,8 @@ public record Systems(
       LiveDisk disk = new LiveDisk(images, live, parts, new PartUsage(secrets.onDisk()));
       String distrust = beginEdit(disk, scope.merged);
       Backend backend = Backends.open(disk, base.name(), distrust, options, scope.runsPrograms);
-      SystemMounts mounts = new SystemMounts(backend, disk, plan);
+      SystemMounts mounts =
+          new SystemMounts(backend, disk, plan, /* isTemporary= */ scope.runsPrograms);
       Chroot chroot =
           new Chroot(backend, mounts, options.variables(), () -> architecture(version), log);
       chroot.bind(binds, secrets.inOutput());

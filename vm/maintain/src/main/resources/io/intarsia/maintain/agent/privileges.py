@@ -23,6 +23,8 @@ NEW_MOUNT_API = [428, 429, 430, 431, 432, 433, 442, 467]
 SHARED_WITH_HOST = [248, 249, 250, 103] if IS_X86 else [217, 218, 219, 116]
 # What else CAP_SYS_ADMIN permits: umount2, pivot_root, swapon, swapoff, quotactl, perf_event_open, fanotify_init, setns, bpf, quotactl_fd
 ADMINISTRATION = [166, 155, 167, 168, 179, 298, 300, 308, 321, 443] if IS_X86 else [39, 41, 224, 225, 60, 241, 262, 268, 280, 443]
+# fsync, fdatasync, sync_file_range. A version is created only after a complete sync, so flushing single files protects nothing.
+FILE_SYNCS = [74, 75, 277] if IS_X86 else [82, 83, 84]
 
 LOAD, IF_EQUAL, IF_ANY_BIT, RETURN = 0x20, 0x15, 0x45, 0x06
 NUMBER_OFFSET, ARCHITECTURE_OFFSET, MOUNT_FLAGS_OFFSET = 0, 4, 40
@@ -35,14 +37,15 @@ def instruction(code: int, value: int, skip_if_true: int = 0, skip_if_false: int
 
 def system_call_filter(may_label: bool) -> bytes:
     """A remount succeeds without effect: hooks lift noexec or ro from /tmp or /usr and restore it, but neither is set here."""
-    refused = {number: errno.ENOSYS for number in NEW_MOUNT_API + SHARED_WITH_HOST}
+    results = {number: errno.ENOSYS for number in NEW_MOUNT_API + SHARED_WITH_HOST}
+    results.update({number: 0 for number in FILE_SYNCS})
     if may_label:
-        refused.update({number: errno.EPERM for number in ADMINISTRATION})
-        refused[IOCTL] = errno.ENOTTY
+        results.update({number: errno.EPERM for number in ADMINISTRATION})
+        results[IOCTL] = errno.ENOTTY
     program = [instruction(LOAD, ARCHITECTURE_OFFSET), instruction(IF_EQUAL, ARCHITECTURE, 1, 0),
                instruction(RETURN, FAIL_WITH | errno.ENOSYS if may_label else ALLOW),
                instruction(LOAD, NUMBER_OFFSET), instruction(IF_ANY_BIT, X32_BIT, 0, 1), instruction(RETURN, FAIL_WITH | errno.ENOSYS)]
-    for number, error in refused.items():
+    for number, error in results.items():
         program += [instruction(IF_EQUAL, number, 0, 1), instruction(RETURN, FAIL_WITH | error)]
     program += [instruction(IF_EQUAL, MOUNT, 1, 0), instruction(RETURN, ALLOW),
                 instruction(LOAD, MOUNT_FLAGS_OFFSET), instruction(IF_ANY_BIT, linux.MS_REMOUNT, 0, 1),

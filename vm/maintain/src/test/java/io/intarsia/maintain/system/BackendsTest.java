@@ -49,6 +49,7 @@ class BackendsTest {
 
   @Test
   void rejectsMountOptionsInjectedThroughASubvolumeName() {
-    assertThatThrownBy(() -> PartMount.options("btrfs", "/@,suid")).hasMessageContaining("comma");
+    assertThatThrownBy(() -> PartMount.options("btrfs", "/@,suid", false))
+        .hasMessageContaining("comma");
   }
 }

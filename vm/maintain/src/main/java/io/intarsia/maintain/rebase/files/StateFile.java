@@ -70,7 +70,7 @@ public enum StateFile {
   /** The hooks maintain other stores, such as Java's, and act only on what the program reports. */
   DEBIAN_CERTIFICATES(
       "update-ca-certificates --fresh",
-      "/etc/ca-certificates/update.d",
+      "/etc/ssl/certs/ca-certificates.crt",
       "/etc/(ca-certificates\\.conf|ssl/certs/java/cacerts)|/usr/(local/)?share/ca-certificates/.*",
       "/etc/ssl/certs/(ca-certificates\\.crt|java/cacerts|\\p{XDigit}{8}\\.\\d+)"),
   RPM_CERTIFICATES(
@@ -204,13 +204,18 @@ public enum StateFile {
 
   /**
    * Whether a merge of these paths outdates the image's generated files: it brings an input, but
-   * not what the base has generated from it.
+   * not everything that is generated from it.
    */
   public boolean isOutdatedBy(Set<String> merged, SystemFiles image) throws IOException {
     return !witness.isEmpty()
-        && !merged.contains(witness)
+        && (!merged.contains(witness) || hasHooks(image))
         && merged.stream().anyMatch(inputs.asMatchPredicate())
         && image.find(witness) != null;
+  }
+
+  private boolean hasHooks(SystemFiles image) throws IOException {
+    return this == DEBIAN_CERTIFICATES
+        && !image.children("/etc/ca-certificates/update.d").isEmpty();
   }
 
   /** What generates the files in the image. */

@@ -59,8 +59,13 @@ class GeneratedFilesTest {
     }
   }
 
-  @Test
-  void tellsTheImagesHooksOfTheCertificatesThatTheBaseAddedAndRemoved() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "put etc/ca-certificates/update.d/hook 1, distrust /etc/ssl/certs/old.pem;update-ca-certificates --fresh",
+    "true, ''"
+  })
+  void tellsTheImagesHooksOfTheCertificatesThatTheBaseAddedAndRemoved(String ours, String tasks)
+      throws Exception {
     Outcome outcome =
         rebase(
             """
@@ -70,11 +75,10 @@ class GeneratedFilesTest {
             }
             put usr/sbin/update-ca-certificates ''; mkdir -p etc/ca-certificates/update.d; trust old
             """,
-            "put etc/ssl/certs/java/cacerts old",
+            ours,
             "rm etc/ssl/certs/old.pem usr/local/share/ca-certificates/old.crt; trust new");
 
-    assertThat(outcome.tasks)
-        .containsExactly("distrust /etc/ssl/certs/old.pem", "update-ca-certificates --fresh");
+    assertThat(String.join(";", outcome.tasks)).isEqualTo(tasks);
   }
 
   @ParameterizedTest
