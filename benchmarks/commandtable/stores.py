@@ -122,6 +122,7 @@ def fill(store: Path, disk: Path, size: Size) -> None:
         for vm in range(size.vms):
             library.call(f"report-backup vm{vm}")
             library.call(f"keep-last vm{vm} {max(3, size.nights // 5)}")
+        library.call("verify")  # it adds the copies of manifests, which add-similar omits
         library.call("search libssl*")  # a store that is in use has its search indexes
         library.call("search-package openssl")
 
