@@ -1,7 +1,10 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -72,6 +75,11 @@ final class Differences {
     Set<String> different = new HashSet<>();
     Set<String> open = new HashSet<>(files);
     Remote remote = mirror.remote();
+    if (Remote.isLocal(remote.path())) {
+      // A request to rclone costs far more than reading a small file.
+      Path own = mirror.snapshot().directoryWith(open);
+      open.removeIf(file -> areSame(own.resolve(file), Path.of(remote.at(file))));
+    }
     String listedHash = remote.backend().listedHash();
     if (listedHash != null) {
       Comparison listed = compare(mirror, List.copyOf(open), listedHash);
@@ -82,6 +90,16 @@ final class Differences {
     List<String> downloads = remote.disks().isEmpty() ? some(open, sizes) : List.copyOf(open);
     different.addAll(compare(mirror, downloads, null).different());
     return different;
+  }
+
+  /** False if in doubt. */
+  private static boolean areSame(Path own, Path theirs) {
+    try {
+      return Files.mismatch(own, theirs) < 0;
+    } catch (IOException e) {
+      DebugLog.retry("cannot compare a mirrored file directly", e);
+      return false;
+    }
   }
 
   private static Comparison compare(

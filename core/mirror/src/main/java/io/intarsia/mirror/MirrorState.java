@@ -68,9 +68,9 @@ final class MirrorState {
     }
   }
 
-  /** Avoids listing the records, provided that they end with ours where the last update said. */
+  /** Avoids the long listings, provided that the records end with ours as the last update said. */
   private boolean findsEndByName() throws IOException {
-    files.putAll(remote.listWithoutRecords(DEPTH));
+    files.putAll(remote.listBriefly(DEPTH));
     sample(Layout.select(files.keySet(), this::isAlwaysSampled));
     long last = finishedRecord();
     if (last < 1 || last > ownLastRecord()) {

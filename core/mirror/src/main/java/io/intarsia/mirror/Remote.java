@@ -9,6 +9,7 @@ import io.intarsia.mirror.RemoteSession.Existing;
 import io.intarsia.mirror.RemoteSession.Pace;
 import io.intarsia.mirror.RemoteSession.StoppedException;
 import io.intarsia.mirror.RemoteSession.Task;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,6 +151,18 @@ public final class Remote {
   /** Omits the folder that grows with the store's age. */
   Map<String, Long> listWithoutRecords(int depth) throws IOException {
     return sizes(tree(depth, LOST_AND_FOUND, RecordFile.PREFIX));
+  }
+
+  /** Omits all folders that grow with the store's age or size. */
+  Map<String, Long> listBriefly(int depth) throws IOException {
+    return sizes(
+        tree(
+            depth,
+            LOST_AND_FOUND,
+            RecordFile.PREFIX,
+            StoreFile.PACK.folder(),
+            StoreFile.PARITY.folder(),
+            StoreFile.MANIFEST_COPY.folder()));
   }
 
   private Map<String, Entry> tree(int depth, String... omitted) throws IOException {

@@ -18,7 +18,7 @@ record RemoteListing(Remote remote) {
   /**
    * The entries down to a depth, by their relative paths.
    *
-   * @param omitted folders at the top, each with its slash
+   * @param omitted folders, each with its slash
    * @param isAtOnce whether to leave the walk to rclone, which may then need fewer requests
    */
   Map<String, Entry> tree(int depth, List<String> omitted, boolean isAtOnce) throws IOException {

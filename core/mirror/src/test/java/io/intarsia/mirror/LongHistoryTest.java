@@ -31,10 +31,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,28 @@ class LongHistoryTest {
     files.put(SimulatedRclone.ROOT + RecordFile.key(763), intact);
     assertThatThrownBy(this::update).hasMessageContaining("is ahead of this store");
     assertThat(requests).noneMatch(each -> each.startsWith("write"));
+  }
+
+  @Test
+  void anUpdateOfADirectoryListsThePacksOnceAndComparesFilesDirectly() throws IOException {
+    create(false, 520);
+    Rclone rclone =
+        new Rclone(Map.of("PATH", System.getenv("PATH"), "RCLONE_CONFIG", ""), Rclone.STALL);
+    String path = directory.resolve("mirror").toString();
+    Queue<String> sent = new ConcurrentLinkedQueue<>();
+    FaultySession.Fault count =
+        request -> {
+          sent.add(request.replace(path + "/", ""));
+          return null;
+        };
+    Remote remote =
+        new Remote(
+            rclone, path, each -> new FaultySession(new RcloneSession(each, path), null, count));
+    update(remote);
+    sent.clear();
+    assertThat(update(remote).isDamaged()).isFalse();
+    assertThat(sent).filteredOn(each -> each.startsWith("list packs/ ")).hasSize(1);
+    assertThat(sent).noneMatch(each -> each.matches("read (records|service)/.*"));
   }
 
   @Test
@@ -278,7 +303,10 @@ class LongHistoryTest {
 
   private MirrorResult update() throws IOException {
     requests.clear();
-    Remote remote = new SimulatedRclone(files, true, true, new Random(1), requests::add).remote();
+    return update(new SimulatedRclone(files, true, true, new Random(1), requests::add).remote());
+  }
+
+  private MirrorResult update(Remote remote) throws IOException {
     try (Workspace workspace = new Workspace(store(), KEYS)) {
       return new Mirror(workspace, remote, false, Progress.none()).update();
     }
