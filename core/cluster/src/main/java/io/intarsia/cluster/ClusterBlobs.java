@@ -3,6 +3,7 @@ package io.intarsia.cluster;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.database.BlobRows.Row;
 import io.intarsia.cluster.database.ClusterCoordination;
+import io.intarsia.cluster.database.RowBatches;
 import io.intarsia.cluster.database.Values;
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.cluster.recovery.ObjectNames;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Large blobs in a bucket, small values in the database. A blob exists if the database has its row.
  * Thread-safe.
  *
- * <p>{@code session} names the writer, or is {@code none}.
+ * <p>{@code session} names the writer, or is {@code none}. Only a scan has {@code batches}.
  */
 record ClusterBlobs(
     Values values,
@@ -36,8 +37,15 @@ record ClusterBlobs(
     ClusterCoordination coordination,
     Downloads downloads,
     StagingArea staging,
-    String session)
+    String session,
+    @Nullable RowBatches batches)
     implements BlobStore {
+  @Override
+  public BlobStore forScan() {
+    return new ClusterBlobs(
+        values, rows, bucket, log, coordination, downloads, staging, session, new RowBatches(rows));
+  }
+
   private long sessionId() {
     return session.equals("none") ? 0 : HexFormat.fromHexDigitsToLong(session);
   }
@@ -61,6 +69,7 @@ record ClusterBlobs(
   }
 
   private BlobWriter writer(String key, boolean replaces) throws IOException {
+    willChange(key);
     String object = ObjectNames.unique(key, log.store());
     return new UploadedBlob(
         staging,
@@ -118,8 +127,18 @@ record ClusterBlobs(
     return downloads.openAnew(key, row.object(), row.size());
   }
 
+  private void willChange(String key) {
+    if (batches != null) {
+      batches.exclude(key);
+    }
+  }
+
+  private @Nullable Row find(String key) throws IOException {
+    return batches == null ? rows.find(key) : batches.find(key);
+  }
+
   private Row row(String key) throws IOException {
-    Row row = rows.find(key);
+    Row row = find(key);
     if (row == null) {
       throw new NoSuchFileException(key);
     }
@@ -128,7 +147,7 @@ record ClusterBlobs(
 
   @Override
   public boolean exists(String key) throws IOException {
-    return BlobStore.isBlob(key) ? rows.find(key) != null : values.exists(key);
+    return BlobStore.isBlob(key) ? find(key) != null : values.exists(key);
   }
 
   @Override
@@ -170,6 +189,7 @@ record ClusterBlobs(
   @Override
   public void delete(String key) throws IOException {
     if (BlobStore.isBlob(key)) {
+      willChange(key);
       rows.delete(sessionId(), key);
       return;
     }

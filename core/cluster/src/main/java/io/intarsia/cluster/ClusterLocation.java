@@ -296,7 +296,7 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
 
   private BlobStore blobs(Downloads view, String session) {
     return new ClusterBlobs(
-        values, rows, bucket, recoveryLog, coordination, view, staging, session);
+        values, rows, bucket, recoveryLog, coordination, view, staging, session, null);
   }
 
   @Override

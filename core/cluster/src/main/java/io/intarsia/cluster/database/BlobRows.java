@@ -9,6 +9,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The table of blobs, which maps each key to its S3 object. Thread-safe. */
@@ -58,6 +61,21 @@ public final class BlobRows {
       found.forEach(coordination::relyOn); // check-ins reuse what a segment lists
     }
     return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** The first rows with keys in {@code [from, to)}. */
+  NavigableMap<String, Row> between(String from, String to, int limit) throws IOException {
+    NavigableMap<String, Row> found = new TreeMap<>();
+    database
+        .query(
+            "select object, size, key from intarsia_blob where key >= ? and key < ? order by key"
+                + " limit ?",
+            row -> Map.entry(row.getString(3), Row.read(row)),
+            from,
+            to,
+            limit)
+        .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+    return found;
   }
 
   /** Inserts a blob's row, checking in the same transaction that the writer's leases are valid. */

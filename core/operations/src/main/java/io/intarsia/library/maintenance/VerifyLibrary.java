@@ -32,6 +32,15 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         .with(damagedLiveImages(request), workspace.location().checkObjects());
   }
 
+  /**
+   * Completes a quick verification without reading the packs again. The store must be unchanged
+   * since its files were {@code checked}, and its catalog must have been found intact.
+   */
+  public VerifyResult conclude(StoreVerifyResult checked) throws IOException {
+    return describe(checked, Set.of(), /* isCatalogIntact= */ true)
+        .with(damagedLiveImages(new VerifyRequest(0, false)), workspace.location().checkObjects());
+  }
+
   private List<Damage> damagedLiveImages(VerifyRequest request) throws IOException {
     if (workspace.location().host() == null) {
       return DamagedLayers.find(workspace);
@@ -47,15 +56,15 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   public record Findings(VerifyResult result, Set<PackId> damagedPacks) {}
 
   /**
-   * Runs a quick verification that also reads these packs in full.
+   * Runs a quick verification that also reads these packs in full, but no parity.
    *
    * @param firstRecord earlier records need only exist
    */
   public Findings quickWith(Set<PackId> packs, long firstRecord) throws IOException {
     Set<PackId> suspects = new HashSet<>(KnownDamage.packs(workspace));
     suspects.addAll(packs);
-    var checked =
-        check(VerifyOptions.quick().withSuspects(suspects).fromRecord(firstRecord), (_, _) -> {});
+    VerifyOptions options = VerifyOptions.quick().withSuspects(suspects).withoutParity();
+    var checked = check(options.fromRecord(firstRecord), (_, _) -> {});
     Set<PackId> damaged = new HashSet<>();
     for (var damage : checked.damaged()) {
       PackId pack = PackLayout.id(damage.file());

@@ -122,7 +122,8 @@ final class RecordRepair {
     for (long number = 1; number <= last && lost.size() <= applied + MAX_LOST; number++) {
       long damaged = number;
       try {
-        if (copies.problem(number, files.readOriginal(number)) != null) {
+        byte[] payload = files.readOriginal(number);
+        if (store.location().keepsCopies() && copies.problem(number, payload) != null) {
           try (var _ = store.parts().coordination().lock(Coordination.Lock.COMMIT)) {
             copies.write(number);
           }

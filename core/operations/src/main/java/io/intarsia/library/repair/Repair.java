@@ -2,6 +2,7 @@ package io.intarsia.library.repair;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Root;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.maintenance.AffectedVersions;
 import io.intarsia.library.maintenance.CatalogCheck;
 import io.intarsia.library.maintenance.CatalogRebuild;
@@ -36,7 +37,6 @@ import io.intarsia.store.heal.PackParity.Outcome;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.inventory.Inventory;
-import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.repair.CondemnedReset;
 import io.intarsia.store.repair.RebuildIndex;
@@ -49,7 +49,6 @@ import io.intarsia.store.verify.StoreVerifyResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -181,7 +180,12 @@ public final class Repair {
           writeParity(unprotected);
         }
       }
-      VerifyResult after = verifyQuickly();
+      boolean isUnchanged =
+          found.damaged().isEmpty() && files.isEmpty() && notes.isEmpty() && lost == 0;
+      VerifyResult after =
+          isUnchanged && KnownDamage.packs(workspace).isEmpty()
+              ? new VerifyLibrary(workspace, progress).conclude(found)
+              : verifyQuickly();
       if (after.damaged().stream()
           .anyMatch(each -> !isHold(each) && !DamagedLayers.includes(each))) {
         notes.addAll(
@@ -382,13 +386,12 @@ public final class Repair {
       CatchUp.run(workspace.catalog(), workspace.records());
       roots = workspace.catalog().roots();
       restoration.salvage();
-      Map<Fingerprint, StoredObject> copies = new HashMap<>();
-      walk = restoration.walk(id -> copies.containsKey(id) ? copies.get(id) : sources.object(id));
+      SpareObjects spares = new SpareObjects(workspace, sources);
+      walk = restoration.walk(spares);
       List<Fingerprint> affected = new ArrayList<>();
       for (Root root : roots) {
         Fingerprint manifest = Fingerprint.read(root.manifest(), 0);
-        copies.clear();
-        copies.putAll(ManifestCopies.read(workspace, manifest));
+        spares.beginVersion(manifest);
         if (walk.walk(manifest)) {
           affected.add(manifest);
         }

@@ -100,6 +100,14 @@ public interface BlobStore {
     throw new UnsupportedOperationException("this location does not support restoring blobs");
   }
 
+  /**
+   * A view for a pass over packs and parity in the order of their keys. It may look up many at
+   * once, and therefore notice the changes of other writers a few seconds late.
+   */
+  default BlobStore forScan() {
+    return this;
+  }
+
   boolean exists(String key) throws IOException;
 
   /**

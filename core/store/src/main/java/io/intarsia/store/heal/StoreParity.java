@@ -11,9 +11,7 @@ import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,50 +22,51 @@ public record StoreParity(StoreBackend location) {
   public Map<String, Outcome> heal(Predicate<PackId> chosen, StoreProgress progress)
       throws IOException {
     Map<String, Outcome> outcomes = new LinkedHashMap<>();
-    run(chosen, progress, (raw, file) -> outcomes.put(file, PackParity.heal(raw, file, true)));
+    run(
+        chosen,
+        /* readsParity= */ true,
+        progress,
+        (raw, file) -> outcomes.put(file, PackParity.heal(raw, file, true)));
     return outcomes;
   }
 
   /** Writes or replaces the parity of the chosen packs, which must be intact. */
   public void writeParity(Predicate<PackId> chosen, StoreProgress progress) throws IOException {
-    run(chosen, progress, PackParity::writeParity);
+    run(chosen, /* readsParity= */ false, progress, PackParity::writeParity);
   }
 
   private interface Work {
     void run(BlobStore raw, String file) throws IOException;
   }
 
-  private void run(Predicate<PackId> chosen, StoreProgress progress, Work work) throws IOException {
+  private void run(Predicate<PackId> chosen, boolean readsParity, StoreProgress progress, Work work)
+      throws IOException {
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();
         var _ = coordination.lock(Coordination.Lock.GC)) {
-      BlobStore raw = location.originals(session.name());
-      List<String> files = new ArrayList<>();
-      long all = 0;
-      for (String file : raw.list(PackLayout.PREFIX)) {
-        PackId id = pack(file);
-        if (id != null && chosen.test(id)) {
-          files.add(file);
-          all += Blobs.sizeIfPresent(raw, file);
-        }
-      }
+      BlobStore raw = location.originals(session.name()).forScan();
+      PackScan scan = new PackScan(raw, chosen, readsParity);
+      long all = scan.bytes();
       long done = 0;
-      for (String file : files) {
-        long size = Blobs.sizeIfPresent(raw, file);
-        try {
-          work.run(raw, file);
-        } catch (NoSuchFileException e) {
-          // deleted by a failed check-in
+      for (PackId pack : scan.packs()) {
+        scan.reach(pack);
+        for (String file : scan.files(pack)) {
+          done += Blobs.sizeIfPresent(raw, file);
+          try {
+            work.run(raw, file);
+          } catch (NoSuchFileException e) {
+            // deleted by a failed check-in
+          }
+          progress.reached(done, Math.max(done, all));
         }
-        done += size;
-        progress.reached(done, Math.max(done, all));
       }
     }
   }
 
   /** The pack stored in a file, whose name may contain a key epoch. */
   public static @Nullable PackId pack(String file) {
-    return PackLayout.id(file.replaceFirst("\\.[0-9]+\\.pack$", ".pack"));
+    PackId plain = PackLayout.id(file);
+    return plain != null ? plain : PackLayout.id(file.replaceFirst("\\.[0-9]+\\.pack$", ".pack"));
   }
 
   /** The parity file that protects a pack's file. */

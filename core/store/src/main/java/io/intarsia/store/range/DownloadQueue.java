@@ -38,6 +38,12 @@ final class DownloadQueue {
   /** Bounds the heap of queued downloads that are running, and that of uncached ones. */
   private static final int HEAP_BYTES = 24 << 20;
 
+  /** More than a scan downloads ahead in small files. */
+  private static final int IN_MEMORY_BYTES = 12 << 20;
+
+  /** The heap that a finished download takes apart from its data. */
+  private static final int OVERHEAD_BYTES = 1 << 10;
+
   private static final long BYPASS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RangeCache cache;
@@ -54,10 +60,14 @@ final class DownloadQueue {
   /** The latest downloads that the cache refused stay listed, for the other frames in them. */
   private final Deque<Download> uncached = new ArrayDeque<>();
 
+  /** The latest small files of verifications stay listed too. */
+  private final Deque<Download> inMemory = new ArrayDeque<>();
+
   /** What verifications have cached. Packs are dropped early, so that they evict little. */
   private final Deque<ObjectRange> temporaryPacks = new ArrayDeque<>();
 
   private final List<ObjectRange> temporarySegments = new ArrayList<>();
+  private long inMemoryBytes;
   private long temporaryBytes;
   private long count;
 
@@ -77,6 +87,7 @@ final class DownloadQueue {
     final ObjectRange range;
     private final long number = ++count;
     private final FutureTask<byte[]> task;
+    private boolean isFinished;
 
     private Download(RemoteBlob blob, ObjectRange range) {
       this.range = range;
@@ -92,12 +103,19 @@ final class DownloadQueue {
 
     private byte[] transfer(RemoteBlob blob) throws IOException {
       boolean isRefused = false;
+      boolean isKept = false;
       try {
         byte[] bytes = blob.source().tryRead(blob.object(), range.position(), range.length());
-        isRefused = isWanted(this) && !cache.add(range.object(), range.position(), bytes);
+        isKept = blob.isInMemory();
+        isRefused =
+            !isKept && isWanted(this) && !cache.add(range.object(), range.position(), bytes);
         return bytes;
       } finally {
-        finished(this, isRefused, blob.isTemporary());
+        if (isKept) {
+          keep(this);
+        } else {
+          finished(this, isRefused, blob.isTemporary());
+        }
       }
     }
 
@@ -147,9 +165,9 @@ final class DownloadQueue {
     for (Download download : overlapping(blob.name(), 0, Long.MAX_VALUE)) {
       listed.add(download.range.position(), download.range.end());
     }
-    RangeList missing = cache.missing(blob.name(), wanted.without(listed));
+    RangeList missing = blob.uncached(wanted.without(listed));
     RangeList widened = missing.widened(unitBytes).slice(0, blob.size()).without(listed);
-    RangeList runs = unitBytes == 1 ? widened : cache.missing(blob.name(), widened);
+    RangeList runs = unitBytes == 1 ? widened : blob.uncached(widened);
     for (int i = 0; i < runs.count() && !background.isShutdown(); i++) {
       long end = runs.to(i) > from && runs.from(i) < to ? runs.to(i) : 0;
       for (long at = runs.from(i); at < end; ) {
@@ -171,7 +189,7 @@ final class DownloadQueue {
     long last = count;
     long start = System.nanoTime();
     while (overlapping(name, 0, Long.MAX_VALUE).stream()
-        .anyMatch(download -> download.number <= last && !uncached.contains(download))) {
+        .anyMatch(download -> download.number <= last && !download.isFinished)) {
       long leftNanos = timeoutNanos.getAsLong() - (System.nanoTime() - start);
       if (leftNanos <= 0) {
         return;
@@ -193,7 +211,20 @@ final class DownloadQueue {
     return download.equals(downloads.get(download.range));
   }
 
+  private synchronized void keep(Download download) {
+    download.isFinished = true;
+    notifyAll();
+    inMemory.add(download);
+    inMemoryBytes += download.range.length() + OVERHEAD_BYTES;
+    while (inMemoryBytes > IN_MEMORY_BYTES) {
+      Download oldest = inMemory.remove();
+      downloads.remove(oldest.range, oldest);
+      inMemoryBytes -= oldest.range.length() + OVERHEAD_BYTES;
+    }
+  }
+
   private synchronized void finished(Download download, boolean isRefused, boolean isTemporary) {
+    download.isFinished = true;
     notifyAll();
     // Once the cache works again, no finished download stays listed.
     uncached.add(download);

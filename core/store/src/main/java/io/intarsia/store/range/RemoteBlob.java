@@ -37,6 +37,9 @@ record RemoteBlob(
   /** Frames of a boot trace share a request across a gap of this size. */
   private static final int TRACE_GAP_BYTES = 128 << 10;
 
+  /** Writing and deleting a file would cost more than the download of so few bytes. */
+  private static final int MAX_IN_MEMORY_BYTES = 256 << 10;
+
   @Override
   public boolean isRemote() {
     return true;
@@ -44,6 +47,16 @@ record RemoteBlob(
 
   boolean isTemporary() {
     return !name.equals(object);
+  }
+
+  /** Whether its downloads stay in the queue instead of going to the cache. */
+  boolean isInMemory() {
+    return size <= MAX_IN_MEMORY_BYTES && isTemporary() && !key.startsWith(IndexLayout.PREFIX);
+  }
+
+  /** The parts of these ranges that are not in the cache. */
+  RangeList uncached(RangeList ranges) {
+    return isInMemory() ? ranges : cache.missing(name, ranges);
   }
 
   @Override
@@ -68,7 +81,7 @@ record RemoteBlob(
       wanted.add(from, Math.min(end, size));
       budget -= end - from;
     }
-    if (cache.missing(name, wanted).count() > 0) {
+    if (uncached(wanted).count() > 0) {
       boolean isWhole = size <= sizes.wholeFileBytes();
       queue.request(this, isWhole ? RangeList.of(0, size) : wanted, isTrace, 0, size);
     }
@@ -86,7 +99,7 @@ record RemoteBlob(
       throw new EOFException(key + " ends unexpectedly at byte " + size);
     }
     ObjectRange range = new ObjectRange(name, position, length);
-    boolean isCached = cache.read(range, into, offset);
+    boolean isCached = !isInMemory() && cache.read(range, into, offset);
     if (!isCached) {
       long at = position;
       for (var download : request(range)) {

@@ -8,6 +8,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.store.heal.PackScan;
 import io.intarsia.store.index.Compaction;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexLayout;
@@ -41,6 +42,7 @@ public final class RebuildIndex {
   /** Reads of a file before it counts as damaged. */
   private static final int READ_ATTEMPTS = 3;
 
+  private final BlobStore raw;
   private final BlobStore blobs;
   private final SegmentNames names;
   private final Condemned condemned;
@@ -52,9 +54,10 @@ public final class RebuildIndex {
   private long indexedBytes;
   private long entries;
 
-  private RebuildIndex(BlobStore blobs, SegmentNames names, StoreProgress progress)
+  private RebuildIndex(BlobStore raw, StoreKeys keys, SegmentNames names, StoreProgress progress)
       throws IOException {
-    this.blobs = blobs;
+    this.raw = raw;
+    this.blobs = keys.blobs(raw);
     this.names = names;
     this.progress = progress;
     this.condemned = Condemned.read(blobs);
@@ -86,22 +89,22 @@ public final class RebuildIndex {
         var _ = coordination.lock(Coordination.Lock.GC);
         var _ = coordination.lock(Coordination.Lock.INDEX);
         var _ = coordination.lock(Coordination.Lock.COMMIT)) {
-      BlobStore blobs = keys.blobs(location.blobs(session.name()));
-      return new RebuildIndex(blobs, new SegmentNames(session.id()), progress).run();
+      BlobStore raw = location.blobs(session.name()).forScan();
+      return new RebuildIndex(raw, keys, new SegmentNames(session.id()), progress).run();
     }
   }
 
   private RebuildResult run() throws IOException {
     List<String> old = blobs.list(IndexLayout.PREFIX);
-    List<String> packs = blobs.list(PackLayout.PREFIX);
-    for (String key : packs) {
-      packBytes += blobs.size(key);
-    }
-    Set<PackId> unverified = index(packs, Set.of(PackLayout.CHUNKS));
+    Set<PackId> packs = new HashSet<>(PackLayout.list(blobs));
+    packs.removeIf(condemned::isCondemned);
+    PackScan all = scan(packs);
+    packBytes = all.bytes();
+    Set<PackId> unverified = index(all, Set.of(PackLayout.CHUNKS));
     unverified.addAll(unreadableIds);
     // check-ins must not use objects before everything below them has been found
     Condemned retired = condemned.retire(unverified, blobs);
-    index(packs, Set.of(PackLayout.OBJECTS, PackLayout.DEPENDENT));
+    index(scan(unverified), Set.of(PackLayout.OBJECTS, PackLayout.DEPENDENT));
     salvage(old);
     for (String key : old) {
       blobs.delete(key);
@@ -115,15 +118,16 @@ public final class RebuildIndex {
     return new RebuildResult(indexed.size(), entries, unreadable);
   }
 
+  private PackScan scan(Set<PackId> packs) throws IOException {
+    return new PackScan(raw, packs::contains, /* readsParity= */ false);
+  }
+
   /** Publishes the packs of some kinds; returns those of the others. */
-  private Set<PackId> index(List<String> packs, Set<Byte> kinds) throws IOException {
+  private Set<PackId> index(PackScan scan, Set<Byte> kinds) throws IOException {
     Set<PackId> others = new HashSet<>();
     PendingIndex pending = new PendingIndex();
-    for (String key : packs) {
-      PackId id = PackLayout.id(key);
-      if (id == null || condemned.isCondemned(id) || indexed.contains(id)) {
-        continue;
-      }
+    for (PackId id : scan.packs()) {
+      scan.reach(id);
       try {
         PackFile pack = withRetries(_ -> PackFile.read(blobs, id));
         if (kinds.contains(pack.kind())) {
@@ -137,7 +141,7 @@ public final class RebuildIndex {
         }
       } catch (EOFException | StoreException e) {
         if (unreadableIds.add(id)) {
-          unreadable.add(key);
+          unreadable.add(PackLayout.key(id));
         }
       }
       if (pending.size() > MAX_PENDING) {

@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.PackId;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LossWalk {
   private final Objects objects;
   private final Losses isLost;
+  private final IoConsumer<List<Fingerprint>> prefetch;
   private final FingerprintSet visited = new FingerprintSet();
   private final Set<Fingerprint> affected = new HashSet<>();
   private final Set<Fingerprint> lostObjects = new HashSet<>();
@@ -49,6 +51,11 @@ public final class LossWalk {
 
   /** The test {@code isLost} is applied to chunks and to objects, whether found or not. */
   public LossWalk(Objects objects, Losses isLost) {
+    this(objects, isLost, _ -> {});
+  }
+
+  private LossWalk(Objects objects, Losses isLost, IoConsumer<List<Fingerprint>> prefetch) {
+    this.prefetch = prefetch;
     this.objects = objects;
     this.isLost = isLost;
   }
@@ -63,10 +70,12 @@ public final class LossWalk {
 
   /** Like {@link #of(Store)}, but also counts what a verification found to be lost. */
   public static LossWalk of(Store store, List<StoreVerifyResult.Damage> found) throws IOException {
-    Set<Fingerprint> lost = stillLost(found, store.parts().index().refresh());
+    IndexView view = store.parts().index().refresh();
+    Set<Fingerprint> lost = stillLost(found, view);
     return new LossWalk(
         object -> read(object, store.reader()),
-        fingerprint -> lost.contains(fingerprint) || !isAvailable(fingerprint, store));
+        fingerprint -> lost.contains(fingerprint) || !isAvailable(fingerprint, store),
+        new ObjectDownloads(view, store.reader())::fetch);
   }
 
   /** A retried check-in may have stored again what its first attempt left behind. */
@@ -110,7 +119,7 @@ public final class LossWalk {
    * several threads, which the walks of a store allow, and records nothing.
    */
   public boolean areIntact(List<Fingerprint> roots) throws IOException {
-    return new ParallelWalk(objects, isLost).isIntact(roots, Budget.threads());
+    return new ParallelWalk(objects, isLost, prefetch).isIntact(roots, Budget.threads());
   }
 
   /** Whether something is lost at a root or below. */

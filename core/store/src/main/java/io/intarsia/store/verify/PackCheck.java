@@ -39,9 +39,6 @@ final class PackCheck implements AutoCloseable {
   private static final int CHECKERS_PER_READER = 4;
   private static final int MAX_READERS = 4;
 
-  /** The tables of this many remote packs are downloaded at once. */
-  private static final int PACKS_AHEAD = 8;
-
   private final BlobStore blobs;
   private final PackReader reader;
   private final SegmentCheck index;
@@ -63,7 +60,6 @@ final class PackCheck implements AutoCloseable {
   private long frameBytes;
   private long readBytes;
   private long skippedBytes;
-  private boolean isRemote;
 
   PackCheck(
       BlobStore blobs,
@@ -110,23 +106,13 @@ final class PackCheck implements AutoCloseable {
     return skippedBytes;
   }
 
-  /** Checks packs and records any damage. */
-  void check(List<PackId> packs) throws IOException {
-    int announced = 1;
-    for (int i = 0; i < packs.size(); i++) {
-      while (isRemote && announced < Math.min(packs.size(), i + PACKS_AHEAD)) {
-        try (Blob blob = blobs.open(PackLayout.key(packs.get(announced++)))) {
-          PackFile.prefetchTable(blob);
-        } catch (NoSuchFileException | StoreException | UnreadableException e) {
-          // reported when the pack is checked
-        }
-      }
-      check(packs.get(i));
-    }
+  /** Waits until the damage of all packs has been recorded. */
+  void await() throws IOException {
     queue.await();
   }
 
-  private void check(PackId id) throws IOException {
+  /** Reads a pack, whose check may finish later. */
+  void check(PackId id) throws IOException {
     String key = PackLayout.key(id);
     try {
       long stamp =
@@ -143,7 +129,6 @@ final class PackCheck implements AutoCloseable {
 
   private void check(PackId id, String key, long stamp) throws IOException {
     try (Blob blob = blobs.open(key)) {
-      isRemote = blob.isRemote();
       PackFile pack = PackFile.open(id, blob);
       VerifyState.File file = new VerifyState.File(pack.length(), stamp);
       queue.submit(() -> compareWithIndex(pack));
@@ -193,7 +178,7 @@ final class PackCheck implements AutoCloseable {
       ranges.add(id.offset(), id.offset() + id.storedLength());
     }
     readBytes += ranges.bytes();
-    if (isRemote) {
+    if (blob.isRemote()) {
       blob.willNeed(ranges);
     }
     Futures.forEach(steps, readers, step -> read(pack, blob, step, findings));

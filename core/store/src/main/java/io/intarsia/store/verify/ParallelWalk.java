@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.object.StoredObject;
@@ -17,16 +18,19 @@ final class ParallelWalk {
 
   private final LossWalk.Objects objects;
   private final LossWalk.Losses isLost;
+  private final IoConsumer<List<Fingerprint>> prefetch;
   private final FingerprintSet visited = new FingerprintSet();
   private final ArrayDeque<Reference> todo = new ArrayDeque<>();
   private volatile boolean isIntact = true;
 
   private record Reference(Fingerprint object, int depth) {}
 
-  /** Both functions must be thread-safe. */
-  ParallelWalk(LossWalk.Objects objects, LossWalk.Losses isLost) {
+  /** All functions must be thread-safe. */
+  ParallelWalk(
+      LossWalk.Objects objects, LossWalk.Losses isLost, IoConsumer<List<Fingerprint>> prefetch) {
     this.objects = objects;
     this.isLost = isLost;
+    this.prefetch = prefetch;
   }
 
   /** Stops soon after the first loss. Call it once. */
@@ -69,6 +73,7 @@ final class ParallelWalk {
   }
 
   private void visit(List<Reference> references) throws IOException {
+    prefetch.accept(references.stream().map(Reference::object).toList());
     for (Reference each : references) {
       StoredObject object = objects.find(each.object);
       if (object == null

@@ -16,6 +16,7 @@ import io.intarsia.store.error.NoSuchStoreException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.FrameCodec;
+import io.intarsia.store.heal.PackScan;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
 import io.intarsia.store.record.RecordCopies;
@@ -51,7 +52,7 @@ public final class Verify {
       StoreBackend location, StoreKeys keys, VerifyOptions options, StoreProgress progress) {
     this.location = location;
     this.fingerprints = keys.fingerprints();
-    this.originals = location.originals();
+    this.originals = location.originals().forScan();
     this.blobs = keys.blobs(originals);
     this.options = options;
     this.progress = progress;
@@ -129,6 +130,8 @@ public final class Verify {
     all.removeIf(condemned::isCondemned);
     checked(index.bytes());
     Condemned states = withRetiredSince(condemned);
+    PackScan scan = new PackScan(originals, all::contains, options.checksParity());
+    ParityCheck parity = new ParityCheck(originals, scan, options);
     try (FrameCodec codec = new FrameCodec(1);
         PackReader reader = new PackReader(blobs, codec, index::places);
         PackCheck check =
@@ -144,14 +147,13 @@ public final class Verify {
                 state,
                 options.threads(),
                 this::checked)) {
-      checkAll(check, all, state);
+      checkAll(all, scan, check, parity, state);
       if (options.percent() >= 100) {
         state.allDone();
       } else if (options.percent() > 0) {
         state.sampled(choice.end());
       }
-      ParityCheck parity = new ParityCheck(originals, damages);
-      parity.check(all, options.percent() >= 100);
+      parity.tryRepairs(damages);
       List<StoreVerifyResult.Damage> damaged =
           new LossCount(blobs, reader, index, states, damagedFrames).of(damages, all);
       return new StoreVerifyResult(
@@ -167,13 +169,19 @@ public final class Verify {
     }
   }
 
-  private static void checkAll(PackCheck check, Set<PackId> packs, VerifyState state)
+  private static void checkAll(
+      Set<PackId> packs, PackScan scan, PackCheck check, ParityCheck parity, VerifyState state)
       throws IOException {
     List<PackId> ordered = new ArrayList<>(packs);
     ordered.sort(null);
     boolean done = false;
     try {
-      check.check(ordered);
+      for (PackId pack : ordered) {
+        scan.reach(pack);
+        check.check(pack);
+        parity.check(pack);
+      }
+      check.await();
       done = true;
     } finally {
       if (!done) {

@@ -14,9 +14,15 @@ import java.util.Set;
  * @param resume whether to skip packs that an interrupted full verification found intact
  * @param suspects packs that are always read in full
  * @param firstRecord the first record to read; earlier ones need only exist
+ * @param checksParity false leaves the result without healable and unprotected packs
  */
 public record VerifyOptions(
-    double percent, int threads, boolean resume, Set<PackId> suspects, long firstRecord) {
+    double percent,
+    int threads,
+    boolean resume,
+    Set<PackId> suspects,
+    long firstRecord,
+    boolean checksParity) {
   public static VerifyOptions full() {
     return sample(100);
   }
@@ -31,7 +37,7 @@ public record VerifyOptions(
   }
 
   public VerifyOptions(double percent, int threads) {
-    this(percent, threads, false, Set.of(), 1);
+    this(percent, threads, false, Set.of(), 1, true);
   }
 
   public VerifyOptions {
@@ -46,16 +52,21 @@ public record VerifyOptions(
 
   /** Returns a copy that resumes an interrupted verification. */
   public VerifyOptions resuming() {
-    return new VerifyOptions(percent, threads, true, suspects, firstRecord);
+    return new VerifyOptions(percent, threads, true, suspects, firstRecord, checksParity);
   }
 
   /** Returns a copy that always reads these packs in full. */
   public VerifyOptions withSuspects(Set<PackId> packs) {
-    return new VerifyOptions(percent, threads, resume, packs, firstRecord);
+    return new VerifyOptions(percent, threads, resume, packs, firstRecord, checksParity);
   }
 
   /** Returns a copy with another {@link #firstRecord}. */
   public VerifyOptions fromRecord(long number) {
-    return new VerifyOptions(percent, threads, resume, suspects, number);
+    return new VerifyOptions(percent, threads, resume, suspects, number, checksParity);
+  }
+
+  /** Returns a copy for a caller that needs only the damage. */
+  public VerifyOptions withoutParity() {
+    return new VerifyOptions(percent, threads, resume, suspects, firstRecord, false);
   }
 }

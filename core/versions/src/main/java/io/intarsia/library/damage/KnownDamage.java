@@ -57,7 +57,7 @@ public final class KnownDamage {
   /** Verifies the {@link #packs}, and marks the versions that need lost data. */
   public static DamageMarks assess(Workspace workspace) throws IOException {
     Set<PackId> suspects = packs(workspace);
-    VerifyOptions options = VerifyOptions.quick().withSuspects(suspects);
+    VerifyOptions options = VerifyOptions.quick().withSuspects(suspects).withoutParity();
     List<StoreVerifyResult.Damage> found =
         Verify.run(workspace.location(), workspace.keys(), options, (_, _) -> {}).damaged();
     try (Workspace own = new Workspace(workspace)) {

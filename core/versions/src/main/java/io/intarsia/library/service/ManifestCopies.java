@@ -1,12 +1,15 @@
 package io.intarsia.library.service;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.catalog.Root;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.spare.SpareCopies;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,9 @@ public final class ManifestCopies {
 
   /** Leaves room for Base64 within the size limit of a service file. */
   private static final int MAX_BYTES = ServiceFiles.MAX_BYTES / 2;
+
+  /** In a cluster, each copy takes a round trip to the database. */
+  private static final int PARALLEL_QUERIES = 4;
 
   private ManifestCopies() {}
 
@@ -133,14 +140,18 @@ public final class ManifestCopies {
 
   private static Map<String, DamagedException> damagedByName(Workspace workspace)
       throws IOException {
-    Map<String, DamagedException> damaged = new LinkedHashMap<>();
-    for (String name : list(workspace)) {
-      try {
-        ServiceFiles.read(workspace, name);
-      } catch (DamagedException e) {
-        damaged.put(name, e);
-      }
-    }
+    Map<String, DamagedException> damaged = new ConcurrentSkipListMap<>();
+    ServiceStore files = ServiceStore.of(workspace.store());
+    Futures.forEach(
+        list(workspace),
+        workspace.location().host() == null ? 1 : PARALLEL_QUERIES,
+        name -> {
+          try {
+            files.read(ServicePaths.of(name));
+          } catch (DamagedException e) {
+            damaged.put(name, e);
+          }
+        });
     return damaged;
   }
 
