@@ -20,12 +20,13 @@ from pathlib import Path
 
 from cluster import COMMAND
 from commandtable.clocks import await_idle_servers, cpu_seconds
-from commandtable.interfaces import NAMES, Action, Interfaces, execute, offers
+from commandtable.interfaces import NAMES, RESIDENT, Action, Interfaces, execute, offers
 from commandtable.library import Failed
 from commandtable.rows import NOT_TIMED, Row, groups
 from commandtable.stores import SIZES, make_advisories, prepare_cluster, prepare_local, run, working_copy
 
 MAX_REPETITIONS = 5
+LEAST_RESIDENT_SECONDS = 3  # of repetitions; the first call in a JVM loads classes, which its reference does not include
 LEAST_REFERENCE_SECONDS = 0.01  # nobody notices less
 
 Ratios = dict[tuple[str, str, str], float]  # by row, interface and size; infinite after a failure
@@ -48,8 +49,8 @@ class Bench:
         action()
         return self._clock() - start
 
-    def _repetitions(self) -> Iterator[None]:
-        end = self._clock() + self._seconds
+    def _repetitions(self, least_seconds: float = 0) -> Iterator[None]:
+        end = self._clock() + max(self._seconds, least_seconds)
         for _ in range(MAX_REPETITIONS):
             yield
             if self._clock() > end:
@@ -80,7 +81,7 @@ class Bench:
 
     def group(self, rows: tuple[Row, ...], name: str) -> dict[Row, float]:
         times: dict[Row, list[float]] = {row: [] for row in rows}
-        for _ in self._repetitions():
+        for _ in self._repetitions(LEAST_RESIDENT_SECONDS if name in RESIDENT else 0):
             for row in rows:
                 times[row].append(self._time(self._interfaces.action(name, row, self._set_up(row))))
         return {row: statistics.median_low(times[row]) for row in rows if offers(name, row)}

@@ -16,11 +16,11 @@ from pathlib import Path
 
 from cluster import COMMAND, free_port, running, wait_for
 from commandtable.library import Failed, Library
-from commandtable.rows import Form, Row
+from commandtable.rows import DIRECT, Form, Row
 from commandtable.stores import run, start_cluster
 
 NAMES = "local", "socket", "HTTP", "SSH", "cluster", "API", "web", "Java"
-POLL_SECONDS = 0.02
+RESIDENT = "API", "web", "Java"  # these start no process
 
 Action = Callable[[], object]
 
@@ -33,6 +33,11 @@ def execute(words: list[str], given: str = "", **environment: str) -> None:
             raise Failed(f"{shlex.join(words)} failed: {output.read()[-2000:]}")
 
 
+def pause(start: float) -> None:
+    """Waits between two polls, so briefly that this adds at most a millisecond and a tenth to the time since the start."""
+    time.sleep(0.001 + (time.perf_counter() - start) / 10)
+
+
 class Web:
     """A client of the HTTP API and the web UI, which waits for the work that a request starts."""
 
@@ -40,6 +45,7 @@ class Web:
         self._port, self._token = port, token
 
     def request(self, method: str, path: str, form: str | None = None) -> bytes:
+        start = time.perf_counter()
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self._port, timeout=600)) as connection:
             connection.request(method, path, form, {"Authorization": "Bearer " + self._token, "Content-Type": "application/x-www-form-urlencoded"})
             response = connection.getresponse()
@@ -47,17 +53,17 @@ class Web:
         if response.status >= 400:
             raise Failed(f"{method} {path}: {response.status} {content[-2000:]!r}")
         if job := re.search(r"(?:/jobs/|[?&]job=)([^/?&]+)", response.headers.get("Location", "")):
-            self._await_job(job[1])
+            self._await_job(job[1], start)
         elif method == "GET" and "Location" in response.headers:
             return self.request(method, response.headers["Location"])
         elif "Refresh" in response.headers:
-            time.sleep(POLL_SECONDS)
+            pause(start)
             return self.request(method, path, form)
         return content
 
-    def _await_job(self, job: str) -> None:
+    def _await_job(self, job: str, start: float) -> None:
         while not (state := json.loads(self.request("GET", "/api/jobs/" + job))).get("finished"):
-            time.sleep(POLL_SECONDS)
+            pause(start)
         if state.get("error"):
             raise Failed(f"a job failed: {state}")
 
@@ -107,6 +113,8 @@ class Interfaces:
             self._stores["cluster"] = str(cluster)
             run("psql", "-q", "-1", "-f", cluster_data / "database.sql", "-c", "ANALYZE", self._database)
             self._command("cluster", "list")  # the host notices that the database has restarted
+        for name in self._stores.keys() & DIRECT:  # the first search finds out what was not examined in each version, and stores that
+            self._command(name, "search libssl*")
         if "Java" in names:
             self._library = Library(store, stack)
 

@@ -122,7 +122,7 @@ GROUPS: list[Row | tuple[Row, ...]] = [
     (Row("rename", "rename web www", WRITE, "PUT images/web/name/www", Form(WEB + "/rename", "name=www"), "rename web www"),
      Row("rename", "rename www web", WRITE, "PUT images/www/name/web", Form("/images/www/rename", "name=web"), "rename www web")),
     (Row("remove", "remove web@1", WRITE, "DELETE images/web/1", Form(WEB + "/1/remove", page=WEB + "/1/remove"), "remove web@1"),
-     Row("undelete", "undelete web@1", WRITE, web=Form(WEB + "/1/undelete", page="/removed"))),
+     Row("undelete", "undelete web@1", HASH_DISK, web=Form(WEB + "/1/undelete", page="/removed"))),
     (Row("publish", "publish web@2", HASH_DISK, web=Form(WEB + "/2/publish", "days=public", WEB + "/2/publish")),
      Row("unpublish", "unpublish web@2", WRITE)),
     (Row("clone", "clone web vm", WRITE, "POST live/vm?image=web", Form("/clone", "from=web&name=vm")),
