@@ -19,8 +19,12 @@ final class RecordShape {
   private final RecordComponent[] components;
   private final Constructor<?> constructor;
 
+  /** Filled on demand. A thread that misses another's write only repeats the lookup. */
+  private final boolean[] isKnownNullable;
+
   private RecordShape(Class<?> type) {
     components = type.getRecordComponents();
+    isKnownNullable = new boolean[components.length];
     Class<?>[] types = new Class<?>[components.length];
     for (int i = 0; i < types.length; i++) {
       types[i] = components[i].getType();
@@ -73,12 +77,20 @@ final class RecordShape {
       }
     }
     for (int i = 0; i < values.length; i++) {
-      if (values[i] == null
-          && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+      if (values[i] == null && !isNullable(i)) {
         throw new MalformedMessageException("missing JSON field '" + components[i].getName() + "'");
       }
     }
     return instantiate(values);
+  }
+
+  /** Reflection parses the annotations anew for each call, which takes longer than a record. */
+  private boolean isNullable(int component) {
+    if (!isKnownNullable[component]) {
+      isKnownNullable[component] =
+          components[component].getAnnotatedType().isAnnotationPresent(Nullable.class);
+    }
+    return isKnownNullable[component];
   }
 
   private Type type(int component) {

@@ -49,6 +49,17 @@ class WireTest {
   }
 
   @Test
+  void messagesAreBufferedUntilTheFlush() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Wire sender = new Wire(InputStream.nullInputStream(), out, MAX_MESSAGE_BYTES);
+    sender.send("item", 1);
+    sender.send("item", 2);
+    assertThat(out.size()).isZero();
+    sender.flush();
+    assertThat(out).hasToString("{\"item\":1}\n{\"item\":2}\n");
+  }
+
+  @Test
   void requestsSurviveARoundTrip() throws IOException {
     SearchQuery query = new SearchQuery(new byte[] {'a', (byte) 0xFF, '*'}, null, "web", true);
     assertThat(roundTrip(query, SearchQuery.class)).usingRecursiveComparison().isEqualTo(query);
