@@ -6,12 +6,15 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,10 +114,10 @@ final class Commit {
   /** The backing version by name, since other versions may share its disk; null if removed. */
   private static @Nullable ImageReference backingVersion(
       LibraryServices library, LiveRecord.@Nullable Base base) throws IOException {
-    if (base == null || !exists(library, base.image())) {
+    if (base == null) {
       return null;
     }
-    return library.versions(base.image()).stream()
+    return versions(library, base.image()).stream()
         .filter(each -> each.version() == base.version())
         .map(each -> new ImageReference(each.image(), each.version()))
         .findAny()
@@ -135,7 +138,7 @@ final class Commit {
     if (live.wasCommitted()) {
       return base.image();
     }
-    if (name.equals(base.image()) || exists(library, name)) {
+    if (name.equals(base.image()) || !versions(library, name).isEmpty()) {
       throw new LibraryException(
           "the image '%1$s' already exists; name the image to commit to, as in 'intarsia commit %1$s NEW_IMAGE'"
               .formatted(name));
@@ -143,7 +146,12 @@ final class Commit {
     return name;
   }
 
-  private static boolean exists(LibraryServices library, String image) throws IOException {
-    return library.list().stream().anyMatch(each -> each.name().equals(image));
+  private static List<VersionSummary> versions(LibraryServices library, String image)
+      throws IOException {
+    try {
+      return library.versions(image);
+    } catch (NotFoundException e) {
+      return List.of();
+    }
   }
 }

@@ -221,6 +221,9 @@ class LiveImagesTest {
       InvocationHandler watch =
           (_, method, arguments) -> {
             assertThat(images.find("vm").usedBy()).as(method.getName()).isNull();
+            assertThat(method.getName())
+                .as("a commit must not read all images")
+                .isNotEqualTo("list");
             return method.invoke(library, arguments);
           };
       Object watched =
