@@ -47,8 +47,10 @@ class RequestCountTest {
   @CsvSource({
     "refresh --all, versions, 0",
     "refresh --all, show, 0",
-    "expire --keep-last 2 --dry-run, log, 1",
-    "expire --keep-last 2 --dry-run, versions, 3",
+    "expire --keep-last 1 --dry-run, log, 0",
+    "expire --keep-last 1 --dry-run, cat, 0",
+    "expire --keep-last 1 --dry-run, remove, 0",
+    "expire --keep-last 1 --dry-run, plan-by-arrival, 3",
     "packages --all, versions, 0",
     "inventory HOME/tables, versions, 0",
     "push --all HOME/copy, versions, 0",

@@ -11,26 +11,17 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
-import io.intarsia.library.cloud.CloudVersion;
-import io.intarsia.library.cloud.CloudWarnings;
-import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.LogEntry;
-import io.intarsia.library.history.NeededBase;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -101,42 +92,11 @@ public final class RemoveCommand extends LibraryCommand {
     return library.removeAllBut(image.get().name(), retention.get(), dryRun.get());
   }
 
-  /** The versions that have expired by their arrival, except those that are still in use. */
-  public static RemoveResult planByArrival(
-      LibraryServices library, String name, List<LogEntry> log, ArrivalRetention policy)
-      throws IOException {
-    RemoveResult plan =
-        policy.plan(
-            name, library.versions(name), log, AttachedDisks.of(library::cat, name), Instant.now());
-    Set<Integer> expired = new LinkedHashSet<>(plan.versions());
-    List<String> warnings = new ArrayList<>(plan.warnings());
-    for (CloudVersion each : library.inspection().cloudVersions(name)) {
-      if (each.used() && expired.remove(each.version())) {
-        warnings.add(CloudWarnings.spared(name, each.version(), each.id()));
-      }
-    }
-    for (int number : List.copyOf(expired)) {
-      for (NeededBase base : neededBases(library, new ImageReference(name, number))) {
-        expired.remove(number);
-        warnings.add(base.spared());
-      }
-    }
-    return new RemoveResult(name, List.copyOf(expired), true, warnings, List.of());
-  }
-
-  private static List<NeededBase> neededBases(LibraryServices library, ImageReference version)
-      throws IOException {
-    try {
-      return library.remove(version, true).neededBases();
-    } catch (NotAllowedException e) {
-      return List.of(); // a plan needs only the permission to read
-    }
-  }
-
   private static RemoveResult byArrival(
       LibraryServices library, String name, ArrivalRetention policy, boolean dryRun)
       throws IOException {
-    RemoveResult plan = planByArrival(library, name, library.log(name, null), policy);
+    RemoveResult plan =
+        library.recovery().planByArrival(name, policy.periods(), policy.within().toSeconds());
     for (int version : plan.versions()) {
       ImageReference expired = new ImageReference(name, version);
       if (dryRun) {

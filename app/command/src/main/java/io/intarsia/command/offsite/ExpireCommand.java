@@ -12,9 +12,7 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
-import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
@@ -24,8 +22,6 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia expire}: retention for a store that receives pushes. */
@@ -64,7 +60,6 @@ public final class ExpireCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    ArrivalRetention policy = new ArrivalRetention(retention.get(), within.orElse(Duration.ZERO));
     if (dryRun.get()) {
       MirrorBaseGuard.warn(library, program);
     } else {
@@ -72,10 +67,7 @@ public final class ExpireCommand extends LibraryCommand {
     }
     List<RemoveResult> results = new ArrayList<>();
     int status = ExitStatus.DONE;
-    List<ImageSummary> images = library.list();
-    Map<String, List<LogEntry>> logs =
-        library.log(null, null).stream().collect(Collectors.groupingBy(LogEntry::image));
-    for (ImageSummary image : images) {
+    for (ImageSummary image : library.list()) {
       if (image.locked()) {
         program.note(image.name() + " is locked, so none of its versions are removed");
         continue;
@@ -88,8 +80,7 @@ public final class ExpireCommand extends LibraryCommand {
         continue; // the newest version never expires
       }
       try {
-        List<LogEntry> log = logs.getOrDefault(image.name(), List.of());
-        results.add(expire(library, image.name(), log, policy));
+        results.add(expire(library, image.name()));
         results.getLast().warnings().forEach(program::note);
       } catch (InterruptedIOException e) {
         throw e;
@@ -108,10 +99,9 @@ public final class ExpireCommand extends LibraryCommand {
     return status;
   }
 
-  private RemoveResult expire(
-      LibraryServices library, String name, List<LogEntry> log, ArrivalRetention policy)
-      throws IOException {
-    RemoveResult plan = RemoveCommand.planByArrival(library, name, log, policy);
+  private RemoveResult expire(LibraryServices library, String name) throws IOException {
+    long withinSeconds = within.orElse(Duration.ZERO).toSeconds();
+    RemoveResult plan = library.recovery().planByArrival(name, retention.get(), withinSeconds);
     for (int number : dryRun.get() ? List.<Integer>of() : plan.versions()) {
       library.recovery().removeWithGrace(new ImageReference(name, number));
     }

@@ -210,6 +210,7 @@ public final class Dispatch {
       case UNDELETE -> result = recovery().undelete(arg(), arg());
       case PURGE -> recovery().purge(arg(), arg());
       case PROTECT -> result = recovery().setProtected(arg(), booleanArg());
+      case PLAN_BY_ARRIVAL -> result = recovery().planByArrival(arg(), arg(), longArg());
       case REMOVE_WITH_GRACE -> recovery().removeWithGrace(arg());
       case ACCEPT_LOST_RECORDS -> result = recovery().acceptLostRecords();
       case PUBLICATIONS -> result = publishing().list();

@@ -175,6 +175,7 @@ public enum Operation {
   UNDELETE(RecoveryService.class),
   PURGE(RecoveryService.class),
   PROTECT(RecoveryService.class),
+  PLAN_BY_ARRIVAL(RecoveryService.class),
   REMOVE_WITH_GRACE(RecoveryService.class),
   ACCEPT_LOST_RECORDS(RecoveryService.class),
 

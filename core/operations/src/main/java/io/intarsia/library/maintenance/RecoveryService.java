@@ -1,5 +1,8 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.library.history.ArrivalRetention;
+import io.intarsia.library.history.RemoveResult;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -21,6 +24,12 @@ public interface RecoveryService {
    * the image. Returns the version's name and number.
    */
   ImageReference setProtected(ImageReference version, boolean isProtected) throws IOException;
+
+  /**
+   * The versions of an image that an {@link ArrivalRetention} lets expire, except those that are
+   * still in use. Changes nothing, and needs only the permission to read the image.
+   */
+  RemoveResult planByArrival(String name, Retention periods, long withinSeconds) throws IOException;
 
   /** Removes a version, whose data gc then keeps for 48 hours unless space is short. */
   void removeWithGrace(ImageReference version) throws IOException;

@@ -3,9 +3,14 @@ package io.intarsia.library.maintenance;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.cloud.CloudVersion;
+import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.HistoryChanges;
+import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.RemovedVersions;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.Undelete;
+import io.intarsia.library.inspection.StoredInspection;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Hold;
@@ -13,6 +18,7 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -32,6 +38,14 @@ public record StoredRecovery(Workspaces workspaces, Workspaces.Action discardRec
             BackupCheck.Kind.VERIFIED, done.version(), Instant.now(), outcome, "", null);
     new StoredBackups(workspaces).recordVerified(done.image(), check, progress);
     return done;
+  }
+
+  @Override
+  public RemoveResult planByArrival(String name, Retention periods, long withinSeconds)
+      throws IOException {
+    ArrivalRetention policy = new ArrivalRetention(periods, Duration.ofSeconds(withinSeconds));
+    List<CloudVersion> cloud = new StoredInspection(workspaces).cloudVersions(name);
+    return workspaces.call(workspace -> new ArrivalExpiry(workspace, name).plan(policy, cloud));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.intarsia.catalog.OrderLabels;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.SavedOptions;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
@@ -40,7 +41,7 @@ public final class ChangeLog {
   private final Catalog catalog;
   private final @Nullable Image imageFilter;
 
-  /** Images by id, including those hidden from the user. */
+  /** The images that the filter admits, by id, including those hidden from the user. */
   private final Map<Long, Image> images = new HashMap<>();
 
   private final Set<Long> visible = new HashSet<>();
@@ -67,7 +68,7 @@ public final class ChangeLog {
     this.readable = workspace.readable(catalog);
     this.catalog = catalog;
     this.imageFilter = imageFilter;
-    for (Image image : catalog.images()) {
+    for (Image image : imageFilter == null ? catalog.images() : List.of(imageFilter)) {
       images.put(image.id(), image);
       if (permissions.maySee(image) && !readable.excludes(image)) {
         visible.add(image.id());
@@ -82,6 +83,21 @@ public final class ChangeLog {
     Image imageFilter =
         name == null ? null : VersionFinder.known(workspace.permissions(), catalog, name);
     return new ChangeLog(workspace, catalog, imageFilter, false).since(since);
+  }
+
+  /** The check-ins in an image's log. Reads only their records. */
+  public static List<LogEntry> checkIns(Workspace workspace, Catalog catalog, String name)
+      throws IOException {
+    Image image = VersionFinder.known(workspace.permissions(), catalog, name);
+    ChangeLog log = new ChangeLog(workspace, catalog, image, false);
+    List<Version> versions = catalog.versions(image.id(), true);
+    for (long number : versions.stream().map(Version::recordNumber).distinct().sorted().toList()) {
+      VersionRecord entry = log.record(number);
+      if (entry != null && entry.change() instanceof CatalogChange.VersionAdded) {
+        log.add(number, entry, time(entry));
+      }
+    }
+    return log.entries;
   }
 
   /** The log of all images, with one entry for a commit and the check-in that it made. */
@@ -108,7 +124,8 @@ public final class ChangeLog {
           switch (entry == null ? null : entry.change()) {
             case CatalogChange.ImageRenamed _ -> true;
             case CatalogChange.LiveTakenOver taken -> taken.id() < first;
-            case CatalogChange.LiveRebased rebased -> rebased.id() < first && !isAutomatic(rebased);
+            case CatalogChange.LiveRebased rebased ->
+                imageFilter == null && rebased.id() < first && !isAutomatic(rebased);
             case CatalogChange.LiveDiscarded discarded -> discarded.id() < first;
             case null, default -> false;
           };

@@ -220,6 +220,10 @@ class OperationRightsTest {
         "Inspection.allVersions(boolean)", user -> user.library.inspection().allVersions(false));
     addListingRule(
         "Inspection.imagesWithNote(String)", user -> user.library.inspection().imagesWithNote(""));
+    addRule(
+        READER,
+        "RecoveryService.planByArrival(String,Retention,long)",
+        user -> user.library.recovery().planByArrival("secret", new Retention(1, 0, 0, 0), 0));
     addListingRule("Library.removed(String)", user -> user.library.removed(null));
     addListingRule("Library.log(String,Instant)", user -> user.library.log(null, null));
     addListingRule("Library.provenance(ImageReference)", user -> user.library.provenance(OPEN));
