@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
@@ -32,6 +33,7 @@ public final class SpooledStream implements AutoCloseable {
     this.key = key;
   }
 
+  /** Does not truncate the new file, because ext4 would then write it to disk when it is closed. */
   public static SpooledStream of(IoConsumer<OutputStream> source) throws IOException {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
@@ -41,7 +43,8 @@ public final class SpooledStream implements AutoCloseable {
     try (OutputStream out =
         new BufferedOutputStream(
             new CipherOutputStream(
-                Files.newOutputStream(groups.file), groups.cipher(Cipher.ENCRYPT_MODE)),
+                Files.newOutputStream(groups.file, StandardOpenOption.WRITE),
+                groups.cipher(Cipher.ENCRYPT_MODE)),
             BUFFER_BYTES)) {
       source.accept(out);
     } catch (IOException | RuntimeException e) {
