@@ -123,7 +123,13 @@ public interface Catalog extends AutoCloseable {
   List<Version> versionsWithManifest(byte[] manifest) throws CatalogException;
 
   /** The present versions of all images, by image id and number; much faster than per image. */
-  List<Version> presentVersions(boolean defaultOnly) throws CatalogException;
+  List<Version> presentVersions() throws CatalogException;
+
+  /** An image and its default version. */
+  record ImageDefault(Image image, Version version) {}
+
+  /** The images that have a version, by name, as of one moment. */
+  List<ImageDefault> defaults() throws CatalogException;
 
   /** A version, present or removed, or null if there never was one. */
   @Nullable Version version(VersionId id) throws CatalogException;

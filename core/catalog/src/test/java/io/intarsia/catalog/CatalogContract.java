@@ -480,9 +480,9 @@ public abstract class CatalogContract {
           now += all.size();
           present += image.versionCount();
         }
-        assertThat(catalog.presentVersions(true).stream().map(Version::id))
+        assertThat(catalog.defaults().stream().map(each -> each.version().id()))
             .containsExactlyInAnyOrderElementsOf(defaults);
-        assertThat(catalog.presentVersions(false)).hasSize((int) present);
+        assertThat(catalog.presentVersions()).hasSize((int) present);
         assertThat(now).isGreaterThanOrEqualTo(versions);
         assertThat(catalog.roots()).hasSizeGreaterThanOrEqualTo((int) present);
         assertThat(catalog.totals().versions()).isEqualTo(present);

@@ -146,7 +146,6 @@ import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDigest;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.KeyManagement;
-import io.intarsia.library.workspace.ReportCache;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -181,13 +180,9 @@ final class LocalLibrary implements LocalServices {
   private final SpaceWatch spaceWatch;
 
   LocalLibrary(Workspace first) {
-    this(first, new ReportCache());
-  }
-
-  private LocalLibrary(Workspace first, ReportCache reports) {
     this.readCache = new CacheDirectory(first.directory());
     this.spaceWatch = SpaceWatch.start(readCache);
-    this.workspaces = new Workspaces(first, reports);
+    this.workspaces = new Workspaces(first);
     this.stableFiles = new StableFiles(workspaces, openDisks);
   }
 
@@ -313,8 +308,7 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public LocalServices forUser(Principal principal) {
-    return new LocalLibrary(
-        workspaces.forUser(new ImagePermissions(principal)), workspaces.reports());
+    return new LocalLibrary(workspaces.forUser(new ImagePermissions(principal)));
   }
 
   @Override

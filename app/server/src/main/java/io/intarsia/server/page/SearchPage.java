@@ -75,7 +75,7 @@ final class SearchPage {
   private static List<SearchResultView> find(
       Visit visit, SearchText text, @Nullable Kind only, String row) throws IOException {
     long endNanos = System.nanoTime() + WAIT_NANOS;
-    List<ImageSummary> images = visit.library().list();
+    List<ImageSummary> images = visit.library().cached(SearchPage.class, visit.library()::list);
     Search search =
         new Search(visit.library(), images, text, row, only == null ? TOP_HITS : MAX_HITS);
     List<Kind> kinds = only == null ? text.kinds() : List.of(only);

@@ -30,7 +30,7 @@ final class ImageQuery {
         limit);
   }
 
-  private boolean matches(ImageSummary image) {
+  boolean matches(ImageSummary image) {
     StringBuilder all = new StringBuilder(image.name());
     image
         .details()

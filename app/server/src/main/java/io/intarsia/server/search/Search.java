@@ -12,7 +12,7 @@ import java.util.List;
  * One search, run separately for each kind. Thread-safe.
  *
  * @param library with the user's permissions
- * @param images all images that the user can read
+ * @param images all images that the user can read; their damage may be outdated
  * @param row the key of a path or package to list for each version, or ""
  * @param limit the number of hits to keep for each kind
  */
@@ -24,7 +24,7 @@ public record Search(
     try {
       return switch (kind) {
         case VERSIONS -> versions();
-        case IMAGES -> new ImageQuery(text).find(images, limit);
+        case IMAGES -> images(new ImageQuery(text));
         case PACKAGES -> packages(new PackageFilter(text));
         case FILES -> files(FileQuery.named(text));
         case WORDS -> files(FileQuery.withWords(text));
@@ -41,6 +41,12 @@ public record Search(
             ? List.of()
             : library.searchVersions(sha256).stream().map(SearchResult.VersionHit::new).toList(),
         limit);
+  }
+
+  /** Hits show the current damage, which changes without a record. */
+  private SearchResult images(ImageQuery wanted) throws IOException {
+    return wanted.find(
+        images.stream().anyMatch(wanted::matches) ? library.list() : List.of(), limit);
   }
 
   private SearchResult packages(PackageFilter wanted) throws IOException {

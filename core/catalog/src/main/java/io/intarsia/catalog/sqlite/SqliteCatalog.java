@@ -208,7 +208,11 @@ final class SqliteCatalog implements Catalog {
 
   @Override
   public synchronized List<Image> images() throws CatalogException {
-    List<Image> images = database.inSnapshot(() -> Images.select(database, "ORDER BY i.name"));
+    return database.inSnapshot(this::imagesByName);
+  }
+
+  private List<Image> imagesByName() throws CatalogException {
+    List<Image> images = Images.select(database, "ORDER BY i.name");
     if (!database.cipher().isPlain()) {
       images.sort(Comparator.comparing(Image::name)); // names are ASCII
     }
@@ -313,10 +317,14 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
-  public synchronized List<Version> presentVersions(boolean defaultOnly) throws CatalogException {
-    return defaultOnly
-        ? database.inSnapshot(() -> Versions.defaults(database))
-        : Versions.select(database, "WHERE v.removed_millis IS NULL ORDER BY v.image_id, v.number");
+  public synchronized List<Version> presentVersions() throws CatalogException {
+    return Versions.select(
+        database, "WHERE v.removed_millis IS NULL ORDER BY v.image_id, v.number");
+  }
+
+  @Override
+  public synchronized List<ImageDefault> defaults() throws CatalogException {
+    return database.inSnapshot(() -> Versions.defaults(database, imagesByName()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.intarsia.catalog.sqlite;
 
 import io.intarsia.catalog.CanonicalRow;
+import io.intarsia.catalog.Catalog.ImageDefault;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogTotals;
 import io.intarsia.catalog.Image;
@@ -76,13 +77,14 @@ final class Versions {
   }
 
   /** Each image's pinned default version, or else its newest. */
-  static List<Version> defaults(Database database) throws CatalogException {
-    List<Version> defaults = new ArrayList<>();
-    for (Image image : Images.select(database, "ORDER BY i.id")) {
+  static List<ImageDefault> defaults(Database database, List<Image> images)
+      throws CatalogException {
+    List<ImageDefault> defaults = new ArrayList<>();
+    for (Image image : images) {
       Long number = image.defaultVersion();
       Version version = number == null ? null : find(database, new VersionId(image.id(), number));
       if (version != null && version.present()) {
-        defaults.add(version);
+        defaults.add(new ImageDefault(image, version));
       }
     }
     return defaults;

@@ -50,8 +50,8 @@ class ChronologyTest {
         assertThat(catalog.versions(1, true)).as(what).map(Version::id).isEqualTo(expected);
         assertThat(catalog.versions(1, false)).map(Version::id).isEqualTo(present);
         assertThat(catalog.newestVersions(1, 9)).map(Version::id).isEqualTo(present.reversed());
-        assertThat(catalog.presentVersions(true))
-            .map(Version::id)
+        assertThat(catalog.defaults())
+            .map(each -> each.version().id())
             .containsExactly(present.getLast());
         apply(catalog, new CatalogChange.VersionRemoved(present.getLast(), day(20)), 20);
       }

@@ -103,7 +103,7 @@ class QueryCostTest {
     assertThat(catalog.keepsAllRecords()).isTrue();
     assertThat(catalog.image("vm")).isNotNull();
     assertThat(catalog.images()).hasSize(1);
-    assertThat(catalog.presentVersions(true)).hasSize(1);
+    assertThat(catalog.defaults()).hasSize(1);
     assertThat(catalog.newestVersions(1, 5)).hasSize(5);
     assertThat(catalog.newestVersionsWithFileSystem("uuid", 5)).hasSize(5);
     assertThat(catalog.versionsWithManifest(Changes.added(1, 7, "vm").manifest())).hasSize(1);

@@ -1,5 +1,6 @@
 package io.intarsia.library.index;
 
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
@@ -41,9 +42,9 @@ public final class IndexFiles {
   /** An index that contains at least these versions. */
   public static FileIndex of(Workspace workspace, List<VersionFinder.Found> versions)
       throws IOException {
-    int count = workspace.read(Catalog::roots).size();
     List<Fingerprint> manifests = versions.stream().map(VersionFinder.Found::manifest).toList();
-    return new IndexFiles(workspace.store(), workspace.isWritable()).with(manifests, count);
+    return new IndexFiles(workspace.store(), workspace.isWritable())
+        .with(manifests, () -> workspace.read(Catalog::roots).size());
   }
 
   /** The index of a store with all versions that there are. */
@@ -72,9 +73,10 @@ public final class IndexFiles {
    * An index that contains at least the given versions.
    *
    * @param manifests the versions' manifests, with similar ones adjacent
-   * @param versionCount the number of versions in the store
+   * @param versionCount counts the versions in the store, if the index must be extended
    */
-  public FileIndex with(Collection<Fingerprint> manifests, int versionCount) throws IOException {
+  public FileIndex with(Collection<Fingerprint> manifests, IoSupplier<Integer> versionCount)
+      throws IOException {
     FileIndex index = PartFiles.read(blobs);
     if (manifests.stream().map(index::version).allMatch(Objects::nonNull)) {
       return index;
@@ -82,7 +84,7 @@ public final class IndexFiles {
     try (Coordination.Held lock =
         coordination == null ? null : coordination.tryLock(Coordination.Lock.SEARCH)) {
       if (lock != null) {
-        boolean isStale = index.versions() > 2 * versionCount + REMOVED_VERSIONS;
+        boolean isStale = index.versions() > 2 * versionCount.get() + REMOVED_VERSIONS;
         index.close();
         index = isStale ? new FileIndex() : PartFiles.read(blobs);
       }

@@ -16,10 +16,10 @@ public final class SearchedVersions {
   /** The default or all versions, of one image or of all if {@code only} is null. */
   public static List<VersionFinder.Found> of(
       Workspace workspace, @Nullable String only, boolean allVersions) throws IOException {
+    if (only == null) {
+      return VersionFinder.cachedReadable(workspace, !allVersions);
+    }
     return workspace.read(catalog -> {
-      if (only == null) {
-        return VersionFinder.readable(workspace.readable(catalog), !allVersions);
-      }
       ReadableVersions readable = workspace.readable(catalog);
       Image image = VersionFinder.view(readable, only);
       return readable.of(image, false).stream()

@@ -63,7 +63,7 @@ final class OffsiteCopies {
     new MirrorStatuses(workspace).entries().forEach(this::addMirror);
     if (workspace.location().isMirror()) {
       Copy itself = new Copy(workspace.location().name(), true);
-      catalog.presentVersions(false).stream()
+      catalog.presentVersions().stream()
           .map(Version::id)
           .filter(id -> marks.lost(id) == 0)
           .forEach(itself::add);

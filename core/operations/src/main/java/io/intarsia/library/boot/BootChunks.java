@@ -1,6 +1,6 @@
 package io.intarsia.library.boot;
 
-import io.intarsia.catalog.Catalog;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.view.ImageView;
@@ -24,10 +24,10 @@ public final class BootChunks {
   /** The distinct chunks in read order, version by version, ignoring those without a trace. */
   public static List<Fingerprint> of(Workspace workspace, List<Version> versions)
       throws IOException {
-    Catalog catalog = workspace.intactCatalog();
+    IoFunction<Version, BootTrace> traces = BootTraces.finder(workspace, workspace.intactCatalog());
     Set<Fingerprint> chunks = new LinkedHashSet<>();
     for (Version version : versions) {
-      BootTrace trace = BootTraces.find(workspace, catalog, version);
+      BootTrace trace = traces.apply(version);
       if (!trace.runs().isEmpty()) {
         add(chunks, workspace.store().reader(), version, trace);
       }

@@ -1,5 +1,6 @@
 package io.intarsia.library.boot;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogException;
@@ -15,6 +16,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The boot traces in a store. Specified in docs/internals/formats/service.md. */
@@ -29,15 +31,34 @@ public final class BootTraces {
    */
   public static BootTrace find(Workspace workspace, Catalog catalog, Version version)
       throws IOException {
+    return find(workspace, catalog, version, _ -> true);
+  }
+
+  /** Finds the traces of many versions, without a request for each one that has none. */
+  static IoFunction<Version, BootTrace> finder(Workspace workspace, Catalog catalog)
+      throws IOException {
+    Set<String> names = new HashSet<>(ServiceFiles.list(workspace, FOLDER));
+    return version ->
+        names.isEmpty() ? BootTrace.EMPTY : find(workspace, catalog, version, names::contains);
+  }
+
+  private static BootTrace find(
+      Workspace workspace, Catalog catalog, Version version, Predicate<String> mayExist)
+      throws IOException {
     try {
-      String own = ServiceFiles.read(workspace, name(version));
+      String own = read(workspace, name(version), mayExist);
       Version parent = own == null ? parent(catalog, version) : null;
-      String text = parent == null ? own : ServiceFiles.read(workspace, name(parent));
+      String text = parent == null ? own : read(workspace, name(parent), mayExist);
       return text == null ? BootTrace.EMPTY : decode(text);
     } catch (DamagedException e) {
       DebugLog.ignored("a boot trace is damaged", e);
       return BootTrace.EMPTY;
     }
+  }
+
+  private static @Nullable String read(Workspace workspace, String name, Predicate<String> mayExist)
+      throws IOException {
+    return mayExist.test(name) ? ServiceFiles.read(workspace, name) : null;
   }
 
   private static @Nullable Version parent(Catalog catalog, Version version)

@@ -42,8 +42,7 @@ final class DefaultVersions {
       new RecentlyUsed<>(CACHE_BYTES, DefaultVersions::heapBytes);
 
   DefaultVersions(Workspace workspace, Progress progress) throws IOException {
-    this.versions =
-        workspace.read(catalog -> VersionFinder.readable(workspace.readable(catalog), true));
+    this.versions = VersionFinder.cachedReadable(workspace, true);
     this.reader = workspace.store().reader();
     this.progress = progress;
   }

@@ -27,7 +27,9 @@ import java.util.List;
 public record OptimizeLayout(Workspace workspace, Progress progress) {
   /** Optimizes these versions, or each image's newest if the list is empty. */
   public OptimizeResult run(List<ImageReference> versions, boolean dryRun) throws IOException {
-    versions(versions); // rejects unknown versions before any work is done
+    if (!versions.isEmpty()) {
+      versions(versions); // rejects unknown versions before any work is done
+    }
     RootsSource roots = new VersionRoots(workspace);
     RootsSource selected = new SelectedVersions(versions);
     FreedSpace freed = new FreedSpace(workspace);
@@ -50,6 +52,8 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
   /** Called once the data of the currently existing versions is protected from deletion. */
   private final class SelectedVersions implements RootsSource {
     private final List<ImageReference> versions;
+    private List<Version> found = List.of();
+    private long foundAtRecord = -1;
 
     SelectedVersions(List<ImageReference> versions) {
       this.versions = versions;
@@ -58,8 +62,16 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
     @Override
     public Roots roots() throws IOException {
       long lastRecord = workspace.caughtUp(workspace.store().records()).lastRecord();
-      return new Roots(
-          versions(versions).stream().map(OptimizeLayout::manifest).toList(), lastRecord);
+      return new Roots(current().stream().map(OptimizeLayout::manifest).toList(), lastRecord);
+    }
+
+    private List<Version> current() throws IOException {
+      long lastRecord = workspace.intactCatalog().lastRecord();
+      if (lastRecord != foundAtRecord) {
+        found = versions(versions);
+        foundAtRecord = lastRecord;
+      }
+      return found;
     }
 
     @Override
@@ -78,7 +90,7 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
 
     @Override
     public List<Fingerprint> readFirst() throws IOException {
-      return BootChunks.of(workspace, versions(versions));
+      return BootChunks.of(workspace, current());
     }
   }
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionRoots implements RootsSource {
   private final Workspace workspace;
   private final Set<VersionId> without;
+  private final RemovedVersions removals;
   private boolean keepsRemoved;
   private @Nullable LossWalk losses;
 
@@ -37,6 +38,7 @@ final class VersionRoots implements RootsSource {
   VersionRoots(Workspace workspace, Set<VersionId> without) {
     this.workspace = workspace;
     this.without = Set.copyOf(without);
+    this.removals = new RemovedVersions(workspace);
   }
 
   /** The roots with every removed version that can still be undeleted. */
@@ -65,7 +67,6 @@ final class VersionRoots implements RootsSource {
         manifests.add(Fingerprint.read(base.manifest(), 0));
       }
     }
-    RemovedVersions removals = new RemovedVersions(workspace);
     for (Version removed :
         keepsRemoved ? removals.removedAfter(catalog, Instant.MIN) : removals.retained(catalog)) {
       Fingerprint manifest = Fingerprint.read(removed.manifest(), 0);

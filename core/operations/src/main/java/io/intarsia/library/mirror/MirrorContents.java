@@ -23,7 +23,7 @@ public record MirrorContents(long lastRecord, Set<VersionId> versions) {
   public static MirrorContents upTo(Workspace workspace, long lastRecord) throws IOException {
     Catalog catalog = workspace.catalog();
     Set<VersionId> versions = new HashSet<>();
-    catalog.presentVersions(false).forEach(version -> versions.add(version.id()));
+    catalog.presentVersions().forEach(version -> versions.add(version.id()));
     for (long number = catalog.lastRecord(); number > lastRecord; number--) {
       switch (VersionRecordCodec.decode(workspace.records().read(number)).change()) {
         case CatalogChange.VersionAdded added -> versions.remove(added.id());

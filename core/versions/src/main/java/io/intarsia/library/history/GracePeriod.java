@@ -65,12 +65,9 @@ record GracePeriod(Workspace workspace) {
       } else if (entry.change() instanceof CatalogChange.VersionRemoved(var id, _)) {
         boolean isRecent =
             hasJumped ? backupsSince.getOrDefault(id.imageId(), 0) < BACKUPS : isYoung;
-        Version version = catalog.version(id);
-        if (decided.add(id)
-            && isRecent
-            && entry.notes().contains(NOTE)
-            && version != null
-            && !version.present()) {
+        boolean isKept = decided.add(id) && isRecent && entry.notes().contains(NOTE);
+        Version version = isKept ? catalog.version(id) : null;
+        if (version != null && !version.present()) {
           recent.add(version);
         }
       }

@@ -26,16 +26,27 @@ import java.util.stream.Gatherers;
 
 /**
  * The removed versions that {@code undelete.days} or a {@link GracePeriod} keeps from gc. A purge
- * ends that; its record is specified in docs/internals/formats/record.md.
+ * ends that; its record is specified in docs/internals/formats/record.md. Serves one operation.
  */
-public record RemovedVersions(Workspace workspace) {
+public final class RemovedVersions {
   private static final String PURGE = "purge ";
   private static final int PURGES_PER_RECORD = 10_000;
 
   /** Marks the record of a removal by retention that has no {@link GracePeriod}. */
   public static final String EXPIRED = "expired";
 
+  private final Workspace workspace;
+
+  /** Those in their grace period, as of a record. gc asks again while it blocks all commits. */
+  private List<Version> inGrace = List.of();
+
+  private long inGraceRecord;
+
   private record Removal(Version version, boolean isByRetention) {}
+
+  public RemovedVersions(Workspace workspace) {
+    this.workspace = workspace;
+  }
 
   /**
    * The versions that were removed recently enough and have not been purged since. Those that
@@ -43,8 +54,13 @@ public record RemovedVersions(Workspace workspace) {
    */
   public List<Version> retained(Catalog catalog) throws IOException {
     GracePeriod grace = new GracePeriod(workspace);
+    long lastRecord = catalog.lastRecord();
+    if (lastRecord != inGraceRecord) {
+      inGrace = grace.recent(catalog);
+      inGraceRecord = lastRecord;
+    }
     List<Version> retained = new ArrayList<>();
-    List<Version> expired = new ArrayList<>(grace.recent(catalog));
+    List<Version> expired = new ArrayList<>(inGrace);
     for (Removal each : withinUndeleteDays(catalog)) {
       (each.isByRetention() ? expired : retained).add(each.version());
     }
@@ -72,13 +88,13 @@ public record RemovedVersions(Workspace workspace) {
     Map<VersionId, Version> recent = new HashMap<>();
     Map<VersionId, Version> older = new HashMap<>();
     List<Version> all = new ArrayList<>();
-    for (Image image : catalog.images()) {
-      for (Version version : catalog.versions(image.id(), true)) {
-        all.add(version);
-        Instant removed = version.removedAt();
-        if (removed != null && !ImagePermissions.isServiceImage(image.name())) {
-          (removed.isAfter(since) ? recent : older).put(version.id(), version);
-        }
+    catalog.eachVersion(all::add);
+    ImagesById images = new ImagesById(catalog);
+    for (Version version : all) {
+      Instant removed = version.removedAt();
+      Image image = removed == null ? null : images.get(version.id().imageId());
+      if (removed != null && image != null && !ImagePermissions.isServiceImage(image.name())) {
+        (removed.isAfter(since) ? recent : older).put(version.id(), version);
       }
     }
     List<Removal> retained = new ArrayList<>();

@@ -47,6 +47,7 @@ public record CatalogSnapshot(
     final RecentlyUsed<Long, VersionRecord> records =
         new RecentlyUsed<>(30_000, each -> 1L + each.notes().size() + each.dropped().size());
     final UnreleasedIndex unreleased = new UnreleasedIndex();
+    final ReportCache reports = new ReportCache();
     private SoftReference<CatalogSnapshot> latest = new SoftReference<>(null);
     private Object latestStamp = "";
 

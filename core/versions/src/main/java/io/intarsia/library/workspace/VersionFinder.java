@@ -209,17 +209,46 @@ public final class VersionFinder {
   /** The readable versions, or only the default ones, by image name and number. */
   public static List<Found> readable(ReadableVersions readable, boolean defaultOnly)
       throws IOException {
+    return defaultOnly ? defaults(readable) : present(readable);
+  }
+
+  /** Like {@link #readable}, but kept in the {@link ReportCache}, for searches and the like. */
+  public static List<Found> cachedReadable(Workspace workspace, boolean defaultOnly)
+      throws IOException {
+    return workspace
+        .reports()
+        .get(
+            workspace,
+            defaultOnly ? "default versions" : "present versions",
+            "",
+            _ ->
+                List.copyOf(
+                    workspace.read(catalog -> readable(workspace.readable(catalog), defaultOnly))));
+  }
+
+  private static List<Found> defaults(ReadableVersions readable) throws IOException {
+    List<Found> found = new ArrayList<>();
+    for (Catalog.ImageDefault each : readable.catalog().defaults()) {
+      Image image = readable.view(each.image());
+      if (image != null && readable.contains(image, each.version().id().number())) {
+        found.add(new Found(image, each.version()));
+      } else if (image != null) {
+        readable.newest(image, 1).forEach(newest -> found.add(new Found(image, newest)));
+      }
+    }
+    return found;
+  }
+
+  private static List<Found> present(ReadableVersions readable) throws IOException {
     Catalog catalog = readable.catalog();
     Map<Long, List<Version>> byImage =
-        catalog.presentVersions(defaultOnly).stream()
+        catalog.presentVersions().stream()
             .collect(Collectors.groupingBy(version -> version.id().imageId()));
     List<Found> found = new ArrayList<>();
     for (Image image : readable.views(catalog.images())) {
       for (Version version : byImage.getOrDefault(image.id(), List.of())) {
         if (readable.contains(image, version.id().number())) {
           found.add(new Found(image, version));
-        } else if (defaultOnly) {
-          readable.newest(image, 1).forEach(newest -> found.add(new Found(image, newest)));
         }
       }
     }

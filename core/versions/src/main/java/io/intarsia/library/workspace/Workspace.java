@@ -238,6 +238,10 @@ public final class Workspace implements AutoCloseable {
     return read(cache::of);
   }
 
+  ReportCache reports() {
+    return cache.reports;
+  }
+
   /** A record that the catalog has applied. Recently decoded ones are cached. */
   public VersionRecord decodedRecord(Catalog current, long number) throws IOException {
     return cache.records.get(

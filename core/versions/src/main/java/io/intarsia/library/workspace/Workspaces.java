@@ -23,7 +23,6 @@ public final class Workspaces implements AutoCloseable {
   private static final long MAX_IDLE_MILLIS = 60_000;
 
   private final Workspace template;
-  private final ReportCache reports;
 
   /** Most recently used first. */
   private final Deque<Workspace> idle = new ArrayDeque<>();
@@ -41,13 +40,7 @@ public final class Workspaces implements AutoCloseable {
    * @param first the workspace for the first call; others share its store, keys and permissions
    */
   public Workspaces(Workspace first) {
-    this(first, new ReportCache());
-  }
-
-  /** The variant for another user of the same store. */
-  public Workspaces(Workspace first, ReportCache reports) {
     this.template = new Workspace(first);
-    this.reports = reports;
     idle.add(first);
   }
 
@@ -74,7 +67,7 @@ public final class Workspaces implements AutoCloseable {
   }
 
   public ReportCache reports() {
-    return reports;
+    return template.reports();
   }
 
   /** The location of the store. */
