@@ -38,7 +38,7 @@ public abstract class VmCommand extends LibraryCommand {
           "--firmware",
           "TYPE",
           VmCommand::firmware,
-          "bios or uefi. Default: detected from the disk, or from a backup's VM definition.");
+          "bios or uefi. Default: from the property hw_firmware_type, a backup's VM definition or the disk.");
   private final Argument<Boolean> noKvm =
       flag("--no-kvm", "Use emulation even if KVM is available.");
 

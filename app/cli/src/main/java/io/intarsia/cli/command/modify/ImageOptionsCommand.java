@@ -54,7 +54,7 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
           "--firmware",
           "TYPE",
           VmCommand::firmware,
-          "Boot with bios or uefi. Default: detected from the disk.");
+          "Boot with bios or uefi. Default: from the property hw_firmware_type or the disk.");
   private final Argument<Severity> rejectFindings =
       option(
           "--reject-findings",
