@@ -53,37 +53,36 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- As in build/junit.sh, so that paths into the source tree are the same for all modules. -->
     <intarsia.testDirectory>${maven.multiModuleProjectDirectory}/app/cli</intarsia.testDirectory>
-    <error-prone.version>2.50.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <!-- not later: newer ones bind through java.lang.foreign on JDK 22+, which takes 0.5 s of CPU at each start, JNI 0.05 s -->
-    <zstd-jni.version>1.5.7-9</zstd-jni.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <aircompressor.version>2.0.3</aircompressor.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <cvss-calculator.version>1.5.1</cvss-calculator.version>
-    <hash4j.version>0.31.0</hash4j.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <hash4j.version>0.32.0</hash4j.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <jackson.version>3.0.3</jackson.version>
-    <lucene.version>10.6.0</lucene.version>
-    <jetty.version>12.1.15</jetty.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jackson.version>3.3.1</jackson.version>
+    <lucene.version>10.6.1</lucene.version>
+    <jetty.version>12.1.16</jetty.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jte.version>3.2.5</jte.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <selenium.version>4.53.0</selenium.version>
-    <aws.version>2.59.7</aws.version>
+    <selenium.version>4.55.0</selenium.version>
+    <aws.version>2.61.10</aws.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
-    <tomlj.version>1.1.1</tomlj.version>
+    <tomlj.version>2.2.0</tomlj.version>
   </properties>
 
   <dependencyManagement>
@@ -169,7 +168,7 @@
       </dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
-      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>3.21.2</version></dependency>
+      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>4.5.0</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
       <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId><version>${tomlj.version}</version></dependency>
     </dependencies>
@@ -188,7 +187,7 @@
         <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <includes><include>**/*Test.java</include></includes>
             <workingDirectory>${intarsia.testDirectory}</workingDirectory>
@@ -213,16 +212,16 @@
           </configuration>
         </plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-source-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
@@ -232,6 +231,22 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>25</version></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -303,7 +318,7 @@
           -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF
           -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF
           -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF
-          -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
+          -Xep:ParametersButNotParameterized:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
           -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
           -Xep:TruthIncompatibleType:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
           <!-- Error Prone's own annotations and API -->
@@ -344,7 +359,7 @@
                        value of -Xmaxwarns it has no effect, because javac then keeps its default limit. -->
                   <arg>-Xmaxwarns</arg>
                   <arg>-XDuseUnsharedTable=false</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>

@@ -48,11 +48,12 @@ compile() {
 
 case $only in
 '') echo "check: this takes about 30 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes" ;;
-lint) all_packages=maven:mvn ;;
+lint) all_packages= ;;
 esac
+[ "${only:-lint}" != lint ] || need_node
 disable_clamav_updates
 # shellcheck disable=SC2086
-need_jdk_and_packages $all_packages nodejs:node npm:npm shellcheck:shellcheck flake8:flake8 mypy:mypy
+need_jdk_and_packages $all_packages shellcheck:shellcheck flake8:flake8 mypy:mypy
 set_test_environment
 case ${CI:-false} in false | 0) ;; *) export FORBID_SKIPS=yes ;; esac
 if [ "$only" != lint ] && ! can_mount; then

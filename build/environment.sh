@@ -18,9 +18,8 @@ jvm_count() {
   awk -v count=$(($(nproc) + $1)) '/^MemTotal/ { while (count > 8 || count > 2 && count * 2e6 > $2) count--; print count }' /proc/meminfo
 }
 
-# Maven 3.8 gives concurrent downloads of one artifact the same temporary file, unless they cannot be resumed.
 maven() {
-  mvn -B -ntp -Daether.connector.resumeDownloads=false "$@" </dev/null
+  mvn -B -ntp "$@" </dev/null
 }
 
 set_test_environment() {

@@ -3,8 +3,7 @@
 set -eu
 cd -- "$(dirname -- "$0")/.."
 . build/toolchain.sh
-# These are not in packages.txt, because no JUnit test may depend on them. Other vendors' nodejs packages include npm, and are used as they are.
-need_packages nodejs:node npm:npm
+need_node
 
 cd app/cockpit
 # The tools are installed in target, which the checksums of ./check --full and Git ignore.

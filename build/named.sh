@@ -21,7 +21,7 @@ for word; do
   for file in $found; do tests="$tests$file${word#"${word%%#*}"} "; done
 done
 
-need_jdk_and_packages maven:mvn
+need_jdk_and_packages
 set_test_environment
 isolate_tests
 expire_users_of_changed_types

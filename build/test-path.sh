@@ -45,6 +45,7 @@ stub() {
 
 # A declared program counts wherever it is installed.
 {
+  command -v mvn # ./check NAME compiles with this PATH
   for pair in $all_packages; do
     case ${pair#*:} in
     /*) ;;

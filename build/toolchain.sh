@@ -26,6 +26,22 @@ END
   return 1
 }
 
+# need_release NAME LEAST FOUND URL: fails unless the release FOUND, which may be empty, is LEAST or newer.
+need_release() {
+  printf '%s\n' "$2" "$3" | sort -C -V && return 0
+  echo "intarsia: $1 $2 or newer is required, but the PATH has ${3:-none}; install it from $4" >&2
+  return 1
+}
+
+# Distributions package older releases of Maven and Node.js. Maven needs JAVA_HOME.
+need_maven() {
+  need_release Maven 3.10 "$(mvn -B -q --version 2>/dev/null | grep -om1 '[0-9][0-9.]*' | head -n 1)" https://maven.apache.org/install.html
+}
+
+need_node() {
+  need_release Node.js 26 "$(node -p process.versions.node 2>/dev/null)" https://nodejs.org/en/download
+}
+
 # Sets missing to the packages whose commands or files are absent. Arguments are package:command or package:/file.
 find_missing() {
   missing=
@@ -54,12 +70,13 @@ distribution_has_jdk() {
   apt-cache show openjdk-25-jdk-headless 2>/dev/null | grep -q '^Filename:' || grep -qsx VERSION_CODENAME=trixie /etc/os-release
 }
 
-# Like need_packages followed by find_jdk, but adds the distribution's JDK to the packages if there is no other.
+# Like need_packages, find_jdk and need_maven, but adds the distribution's JDK to the packages if there is no other.
 need_jdk_and_packages() {
   if ! find_jdk 2>/dev/null && distribution_has_jdk; then
-    need_packages "openjdk-25-jdk-headless:/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)/bin/javac" "$@" && find_jdk
+    need_packages "openjdk-25-jdk-headless:/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)/bin/javac" "$@" && find_jdk &&
+      need_maven
   else
-    find_jdk && need_packages "$@"
+    find_jdk && need_maven && need_packages "$@"
   fi
 }
 

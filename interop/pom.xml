@@ -15,10 +15,11 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <!-- The libraries of CycloneDX and SPDX validate our bills of materials. They bring Jackson 2 beside our Jackson 3, with which they share these annotations. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><scope>test</scope></dependency>
-    <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>12.2.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version><scope>test</scope></dependency>
+    <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.github.package-url</groupId><artifactId>packageurl-java</artifactId><version>1.5.0</version><scope>test</scope></dependency>
     <dependency>
-      <groupId>org.spdx</groupId><artifactId>spdx-jackson-store</artifactId><version>2.0.2</version><scope>test</scope>
+      <groupId>org.spdx</groupId><artifactId>spdx-jackson-store</artifactId><version>2.0.7</version><scope>test</scope>
       <exclusions>
         <!-- for spreadsheets, XML and documents of other versions -->
         <exclusion><groupId>com.github.java-json-tools</groupId><artifactId>json-schema-validator</artifactId></exclusion>

@@ -64,10 +64,10 @@ jobs:
     env:
       ARGUMENTS: ${{ matrix.arguments }}
     steps:
-      - name: Install Git
+      - name: Install Git and curl
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends ca-certificates curl git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -78,6 +78,18 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '26'
+      - name: Install Maven
+        env:
+          VERSION: 3.10.3
+          SHA512: 7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
+        run: |
+          curl -fsS -o /tmp/maven.tar.gz "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.tar.gz"
+          echo "$SHA512  /tmp/maven.tar.gz" | sha512sum --check
+          tar -xf /tmp/maven.tar.gz -C /opt
+          echo "/opt/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
       - name: Check
         run: echo "$ARGUMENTS" | xargs .ci/run
       - name: Build and try the package

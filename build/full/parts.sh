@@ -391,4 +391,4 @@ part cluster/upgrade "commit:ad445ae0 $needs" "$cluster" 'cluster_upgrade ad445a
 part cluster/transactions 'root installed:minio tools' 'program interop/cluster/services.sh interop/cluster/transactions docs/guides/cluster.md' \
   'program interop/cluster/transactions/run.sh'
 
-part simulations maven:mvn tests:core/store 'simulate 30000 5000'
+part simulations '' tests:core/store 'simulate 30000 5000'

@@ -32,7 +32,10 @@ final class MergeJars {
   /** The first class file version that requires stack maps. */
   private static final int JAVA_7 = 51;
 
-  /** Manifests, signatures, multi-release classes, module descriptors and native libraries. */
+  /**
+   * Manifests, signatures, multi-release classes, module descriptors and native libraries. The multi-release classes of zstd-jni bind
+   * through java.lang.foreign, which takes 0.5 s of CPU time at each start; JNI takes 0.05 s.
+   */
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "META-INF/MANIFEST\\.MF|META-INF/[^/]*\\.(SF|RSA|DSA|EC)|META-INF/versions/.*|module-info\\.class"

@@ -9,7 +9,7 @@ cd "$home"
 . build/toolchain.sh
 
 # The training run and the demo create ext4 file systems.
-need_jdk_and_packages maven:mvn e2fsprogs:mke2fs
+need_jdk_and_packages e2fsprogs:mke2fs
 mkdir -p .build
 exec 9>.build/lock
 if ! flock -n 9; then

@@ -78,8 +78,10 @@ class SbomTest {
             "pkg:npm/%40scope/thing@1.0.0",
             "pkg:npm/other@1.0.0");
     assertThat(bom.getComponents())
-        .filteredOn(
-            each -> each.getLicenses() != null && each.getLicenses().getExpression() != null)
+        .filteredOn(each ->
+            each.getLicenses() != null
+                && each.getLicenses().getItems().stream()
+                    .anyMatch(item -> item.getExpression() != null))
         .hasSize(1);
     assertThat(new PackageURL(urls.get(1)).getVersion()).isEqualTo("1:12.2.0-14");
     assertThat(cli.good("sbom", "disk@1")).isEqualTo(document);

@@ -72,6 +72,7 @@ public final class LongColumn {
   }
 
   /** Returns false if the page is too narrow. */
+  @SuppressWarnings("IfChainToSwitch") // a type switch is slow until it is compiled
   private static boolean write(@Nullable Object page, int at, long difference) {
     if (page instanceof short[] shorts && difference == (short) difference) {
       shorts[at] = (short) difference;

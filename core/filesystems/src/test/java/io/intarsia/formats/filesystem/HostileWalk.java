@@ -146,13 +146,14 @@ public final class HostileWalk {
     attempt(() -> {
       Inode inode = fileSystem.inode(number);
       attempt(() -> fileSystem.xattrs(inode));
-      if (inode.type() == FileType.DIRECTORY) {
-        attempt(() -> fileSystem.list(inode, this::entry));
-      } else if (inode.type() == FileType.SYMLINK) {
-        attempt(() -> fileSystem.linkTarget(inode));
-      } else if (inode.type() == FileType.FILE) {
-        attempt(() -> extents(inode));
-        attempt(() -> content(inode));
+      switch (inode.type()) {
+        case DIRECTORY -> attempt(() -> fileSystem.list(inode, this::entry));
+        case SYMLINK -> attempt(() -> fileSystem.linkTarget(inode));
+        case FILE -> {
+          attempt(() -> extents(inode));
+          attempt(() -> content(inode));
+        }
+        default -> {}
       }
     });
   }

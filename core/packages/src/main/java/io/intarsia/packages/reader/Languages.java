@@ -54,21 +54,26 @@ record Languages(SystemTree system, FoundPackages found, Containers containers) 
     List<SystemFile> entries = location.directory.listOrSplit();
     boolean hasCandidates = false;
     for (SystemFile each : entries) {
-      if (each.kind() == SystemFile.Kind.PART) {
-        todo.push(new Location(each, location.path, location.depth, location.names));
-        hasCandidates = true;
-      } else if (each.kind() == SystemFile.Kind.DIRECTORY) {
-        if (location.depth < MAX_DEPTH) {
-          todo.push(location.child(each));
+      switch (each.kind()) {
+        case PART -> {
+          todo.push(new Location(each, location.path, location.depth, location.names));
+          hasCandidates = true;
         }
-        hasCandidates = true;
-      } else if (each.kind() == SystemFile.Kind.FILE) {
-        PackageFormat format = format(location, each);
-        if (format != null) {
-          found.read(each, location.path + "/" + each.name(), format);
+        case DIRECTORY -> {
+          if (location.depth < MAX_DEPTH) {
+            todo.push(location.child(each));
+          }
+          hasCandidates = true;
         }
-        readNode(location, each);
-        hasCandidates |= format != null || dependsOnLocation(each.name());
+        case FILE -> {
+          PackageFormat format = format(location, each);
+          if (format != null) {
+            found.read(each, location.path + "/" + each.name(), format);
+          }
+          readNode(location, each);
+          hasCandidates |= format != null || dependsOnLocation(each.name());
+        }
+        default -> {}
       }
     }
     if (!hasCandidates && entries.size() >= MIN_CACHED_ENTRIES) {

@@ -27,15 +27,18 @@ record SystemEntries(
     try {
       Entries entries = new Entries(volume, boot.rootCluster(), false, 0, MAX_DIRECTORY_BYTES);
       while (entries.next()) {
-        if (entries.type() == TYPE_LABEL) {
-          label = Directory.label(entries.entry());
-        } else if (entries.type() == TYPE_BITMAP) {
-          int which = boot.fats() == 2 && boot.has(FLAG_SECOND_FAT) ? 1 : 0;
-          boolean active = (entries.entry()[BITMAP_FLAGS] & 1) == which;
-          bitmap = active ? Allocation.ofSystemEntry(entries.entry(), 0) : bitmap;
-        } else if (entries.type() == TYPE_UPCASE) {
-          verifyUpcase(volume, entries.entry());
-          upcase = Allocation.ofSystemEntry(entries.entry(), 0);
+        switch (entries.type()) {
+          case TYPE_LABEL -> label = Directory.label(entries.entry());
+          case TYPE_BITMAP -> {
+            int which = boot.fats() == 2 && boot.has(FLAG_SECOND_FAT) ? 1 : 0;
+            boolean active = (entries.entry()[BITMAP_FLAGS] & 1) == which;
+            bitmap = active ? Allocation.ofSystemEntry(entries.entry(), 0) : bitmap;
+          }
+          case TYPE_UPCASE -> {
+            verifyUpcase(volume, entries.entry());
+            upcase = Allocation.ofSystemEntry(entries.entry(), 0);
+          }
+          default -> {}
         }
       }
     } catch (MalformedException e) {
