@@ -63,7 +63,8 @@ start() {
     ;;
   nbd | encrypted)
     "$intarsia" -q clone base "$1" >/dev/null
-    "$intarsia" nbd "live/$1" --listen "unix:$work/socket" >/dev/null 2>&1 &
+    # The connection that stays open belongs to another process than the one that writes.
+    "$intarsia" nbd "live/$1" --shared --listen "unix:$work/socket" >/dev/null 2>&1 &
     server=$! disk=(-f raw "nbd+unix:///live/$1?socket=$work/socket")
     ;;
   directory)
