@@ -147,6 +147,10 @@ class OfferedCommandsTest {
     solve("billing@1 has 1 known vulnerability");
     assertThat(offers()).isEmpty();
 
+    cli.good("default", "billing@1");
+    assertThat(text(page("/images/billing"))).contains("To update it, which undoes its rollback");
+    cli.good("default", "billing@3");
+
     cli.good("default", "base@2");
     solve("billing is derived from base@3, which was withdrawn");
     solve("shop is derived from billing@3, which was withdrawn");

@@ -42,11 +42,13 @@ public record ImageRemedies(Map<String, ImageStatus> images) {
     String base = outdated.newest().split("@", 2)[0];
     String test =
         image.image().pinned() || boots(outdated.image()) || boots(base) ? " --test-boot" : "";
+    String caveat =
+        image.newerStatus().state() == ReleaseState.WITHDRAWN ? ", which undoes its rollback" : "";
     return conflictsWithBase(image)
         ? List.of(
             new Remedy("To keep the files of " + outdated.image(), rebase + " --ours" + test),
             new Remedy("To take those of its base", rebase + " --theirs" + test))
-        : List.of(new Remedy("To update " + it, rebase + test));
+        : List.of(new Remedy("To update " + it + caveat, rebase + test));
   }
 
   /** The image itself, or the ancestor that it waits for. */

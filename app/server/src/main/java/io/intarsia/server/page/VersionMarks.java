@@ -126,7 +126,7 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
       text += " Fixable: " + severities(scan.fixable(), Integer.MAX_VALUE) + ".";
       text += examples.isEmpty() ? "" : " Most urgent: " + String.join("; ", examples) + ".";
     } else if (scan.findings() > 0) {
-      text += " No fixes have been published.";
+      text += " The advisories list no fixes.";
     }
     return scan.isComplete() ? text : text + " It could not examine everything.";
   }

@@ -99,7 +99,8 @@ final class PatchReport {
     }
     if (scan != null && outcome.result().isUpdated() && !scan.isComplete()) {
       remarks.add(
-          "%1$s: the scan is incomplete (+); run 'intarsia scan %1$s' to see why".formatted(image));
+          "%1$s: the scan is incomplete (+); to see why, run 'intarsia scan %1$s' with the same advisories"
+              .formatted(image));
     }
     return remarks;
   }
