@@ -257,7 +257,7 @@ final class Database implements AutoCloseable {
   }
 
   /** Avoids a type switch, which would generate 20 classes at each start. */
-  @SuppressWarnings("IfChainToSwitch") // a type switch would generate a class at each start
+  @SuppressWarnings("IfChainToSwitch")
   private void bind(PreparedStatement statement, int column, @Nullable Object parameter)
       throws SQLException {
     if (parameter == null) {
