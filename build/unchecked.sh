@@ -23,11 +23,15 @@ expire_users_of_changed_types() {
 compile_all_modules() {
   stamp=target/quick/modules.stamp
   touch $stamp.new
+  changed=
   # Maven would take a module for current if ./check NAME has compiled its changed files. A deletion changes the directory's time.
   for module in $modules; do
-    [ -e $stamp ] && [ -z "$(find "$module/src" "$module/pom.xml" pom.xml -newer $stamp -print -quit)" ] || rm -rf "$module/target/quick"
+    [ -e $stamp ] && [ -e "$module/target/quick/class-path" ] &&
+      [ -z "$(find "$module/src" "$module/pom.xml" pom.xml -newer $stamp -print -quit)" ] && continue
+    rm -rf "$module/target/quick"
+    changed=yes
   done
-  mvn_unchecked -T 2
+  [ -z "$changed" ] || mvn_unchecked -T 2
   touch -r $stamp.new target/quick/files.stamp
   mv $stamp.new $stamp
 }
