@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.intarsia</groupId>
   <artifactId>intarsia</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Intarsia</name>
   <description>A library for virtual-machine images: every piece of every image stored once, every disk given back bit for bit.</description>
