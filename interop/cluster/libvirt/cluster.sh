@@ -8,10 +8,18 @@ here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
 system=$(realpath -- "$1")
 declare -A containers
 
+# The JVM prints its threads when it gets SIGQUIT. They show what a guest's request is waiting for.
+show_threads() {
+  on "$1" systemctl kill --signal QUIT --kill-whom main intarsia-node &&
+    on "$1" timeout 10 journalctl --follow --since -5s --no-tail --output cat --unit intarsia-node
+}
+
 show_logs() {
   local host
   for host in "${!containers[@]}"; do
     on "$host" journalctl --no-pager --lines 60 --unit 'intarsia*' --unit 'libvirt*' || tail "$work/$host/console"
+    on "$host" timeout 20 virsh list --all || true
+    show_threads "$host" || true
   done
   tail "$work"/shared/*.console || true
 }
