@@ -148,7 +148,9 @@ class OfferedCommandsTest {
     assertThat(offers()).isEmpty();
 
     cli.good("default", "billing@1");
-    assertThat(text(page("/images/billing"))).contains("To update it, which undoes its rollback");
+    assertThat(text(page("/images/billing")))
+        .contains("To install the withdrawn update again", "patch billing --retry")
+        .doesNotContain("rebase billing");
     cli.good("default", "billing@3");
 
     cli.good("default", "base@2");

@@ -425,6 +425,27 @@ class RebaseTest {
   }
 
   @Test
+  void releasesNothingThatWasRolledBack() {
+    checkIn("system", "undone", "--derived-from", "base@1");
+    rebase(0, "undone", "--onto", "base");
+    cli.good("default", "undone@1");
+    assertThat(rebase(0, "undone", "--onto", "base", "--dry-run").get("warnings").toString())
+        .contains("brings back what was rolled back: extra 1.0, lib 1.1, tool 2.0");
+    Cli.Outcome tested = cli.run("rebase", "undone", "--onto", "base", "--test-boot");
+    assertThat(tested.status()).isEqualTo(1);
+    assertThat(tested.err())
+        .contains("rolled back: extra 1.0, lib 1.1, tool 2.0", "'intarsia default undone@3'");
+    assertThat(cli.json("show", "undone").get("version").asInt()).isEqualTo(1);
+
+    checkIn("system", "removed", "--derived-from", "base@1");
+    rebase(0, "removed", "--onto", "base");
+    cli.good("remove", "removed@2"); // a rollback without a pin
+    assertThat(rebase(1, "removed", "--onto", "base").get("warnings").toString())
+        .contains("rolled back: base@2");
+    assertThat(cli.json("show", "removed").get("version").asInt()).isEqualTo(1);
+  }
+
+  @Test
   void refusesUnrelatedBasesOlderVersionsAndConflictingOptions() {
     checkIn("system", "alone");
     checkIn("system", "ahead", "--derived-from", "base@2");

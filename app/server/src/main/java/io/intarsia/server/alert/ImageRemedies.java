@@ -37,18 +37,27 @@ public record ImageRemedies(Map<String, ImageStatus> images) {
     if (!outdated.canRebase()) {
       return List.of(new Remedy("To see why", "intarsia provenance " + outdated.image()));
     }
+    if (image.newerStatus().state() == ReleaseState.WITHDRAWN) {
+      return afterRollback(outdated.image());
+    }
     String rebase = "intarsia rebase " + outdated.image() + " --onto " + outdated.newest();
     // Only --test-boot gets past a pin, but an image that is not known to boot may never pass it.
     String base = outdated.newest().split("@", 2)[0];
     String test =
         image.image().pinned() || boots(outdated.image()) || boots(base) ? " --test-boot" : "";
-    String caveat =
-        image.newerStatus().state() == ReleaseState.WITHDRAWN ? ", which undoes its rollback" : "";
     return conflictsWithBase(image)
         ? List.of(
             new Remedy("To keep the files of " + outdated.image(), rebase + " --ours" + test),
             new Remedy("To take those of its base", rebase + " --theirs" + test))
-        : List.of(new Remedy("To update " + it + caveat, rebase + test));
+        : List.of(new Remedy("To update " + it, rebase + test));
+  }
+
+  /** A rebase would not release what was withdrawn. */
+  private static List<Remedy> afterRollback(String name) {
+    String patch = "intarsia patch " + name;
+    return List.of(
+        new Remedy("To install the withdrawn update again", patch + " --retry"),
+        new Remedy("To install only other updates", patch));
   }
 
   /** The image itself, or the ancestor that it waits for. */
@@ -107,9 +116,7 @@ public record ImageRemedies(Map<String, ImageStatus> images) {
     if (update == ReleaseState.WITHDRAWN
         || image.status().omissions().stream()
             .anyMatch(each -> each.cause() == Omission.Cause.WITHDRAWN)) {
-      return List.of(
-          new Remedy("To install the withdrawn update again", patch + " --retry"),
-          new Remedy("To install only other updates", patch));
+      return afterRollback(name);
     }
     PatchAttempt attempt = image.attempt();
     boolean isRejected =

@@ -225,7 +225,7 @@ public final class PatchRun {
 
   private Verdict update(VersionSummary current, Attempt attempt, @Nullable ImageReference newBase)
       throws IOException {
-    Rollbacks rollbacks = new Rollbacks(gate.operations());
+    Rollbacks rollbacks = new Rollbacks(gate.operations()::packages);
     if (!options.retries()) {
       for (String ancestor : family.ancestors(current.image()).reversed()) {
         rollbacks.add(new ImageHistory(library, defaultOf(ancestor)));

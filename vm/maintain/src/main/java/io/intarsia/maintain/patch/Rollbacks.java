@@ -1,5 +1,6 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -18,12 +19,16 @@ import java.util.stream.Stream;
 final class Rollbacks {
   private static final String REMOVED = " removed";
 
-  private final PatchOperations operations;
+  private final IoFunction<ImageReference, Set<String>> packages;
   private final Set<Long> withdrawn = new HashSet<>();
 
-  /** Starts without any rollback. */
-  Rollbacks(PatchOperations operations) {
-    this.operations = operations;
+  /**
+   * Starts without any rollback.
+   *
+   * @param packages see {@link PatchOperations#packages}
+   */
+  Rollbacks(IoFunction<ImageReference, Set<String>> packages) {
+    this.packages = packages;
   }
 
   /** Adds those of an image, after those of its ancestors. */
@@ -32,9 +37,7 @@ final class Rollbacks {
       withdrawn.addAll(broughtBy(history, each));
     }
     if (!withdrawn.isEmpty()) {
-      operations
-          .packages(history.current().reference())
-          .forEach(each -> withdrawn.remove(hash(each)));
+      packages.apply(history.current().reference()).forEach(each -> withdrawn.remove(hash(each)));
     }
   }
 
@@ -47,7 +50,7 @@ final class Rollbacks {
   List<String> in(ImageReference version) throws IOException {
     return withdrawn.isEmpty()
         ? List.of()
-        : operations.packages(version).stream().filter(this::covers).sorted().toList();
+        : packages.apply(version).stream().filter(this::covers).sorted().toList();
   }
 
   /**
@@ -57,7 +60,7 @@ final class Rollbacks {
     for (VersionSummary each : history.withdrawn()) {
       if (history.contains(each, base)) {
         Set<Long> brought = Set.copyOf(broughtBy(history, each));
-        if (operations.packages(base).stream().noneMatch(name -> brought.contains(hash(name)))) {
+        if (packages.apply(base).stream().noneMatch(name -> brought.contains(hash(name)))) {
           return true;
         }
       }
@@ -67,8 +70,8 @@ final class Rollbacks {
 
   /** What a version's step records about its packages. */
   List<Long> changes(VersionSummary from, VersionSummary to) throws IOException {
-    Set<String> before = operations.packages(from.reference());
-    Set<String> after = operations.packages(to.reference());
+    Set<String> before = packages.apply(from.reference());
+    Set<String> after = packages.apply(to.reference());
     Set<String> names = after.stream().map(Rollbacks::name).collect(Collectors.toSet());
     return Stream.concat(
             after.stream().filter(each -> !before.contains(each)),

@@ -13,8 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a version with unresolved file conflicts from becoming the default. Only the stored version
- * shows whether there are any, so it is committed as a candidate, and released if there are none.
+ * Keeps a version from becoming the default if it has unresolved file conflicts or undoes a
+ * rollback. Only the stored version shows that, so it is committed as a candidate, and released
+ * afterwards.
  *
  * @param releases whether the version would have become the default without this hold
  */
@@ -28,7 +29,10 @@ record ConflictHold(NextVersion next, boolean releases) {
    * Records the open conflicts, or ends the hold. Takes and returns {@link RebaseResult#overtaken}.
    */
   @Nullable String settle(
-      CheckInResult created, List<Conflict> conflicts, @Nullable String overtaken)
+      CheckInResult created,
+      List<Conflict> conflicts,
+      boolean undoesRollback,
+      @Nullable String overtaken)
       throws IOException {
     ReleaseService service = next.library().releases();
     ImageReference version = new ImageReference(created.image(), created.version());
@@ -37,7 +41,7 @@ record ConflictHold(NextVersion next, boolean releases) {
     if (!open.isEmpty()) {
       service.record(
           version, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
-    } else if (releases && overtaken == null && from != null) {
+    } else if (releases && !undoesRollback && overtaken == null && from != null) {
       String obstacle;
       try {
         obstacle =

@@ -12,6 +12,7 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NextVersion;
+import io.intarsia.maintain.patch.RollbackCheck;
 import io.intarsia.maintain.rebase.boot.AdditionalModules;
 import io.intarsia.maintain.rebase.boot.BootUpdate;
 import io.intarsia.maintain.rebase.boot.GeneratedFiles;
@@ -93,8 +94,12 @@ public final class Rebase {
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
           null);
     }
+    // patch does its own check, since its package updates may still replace what was withdrawn.
+    RollbackCheck rollbacks =
+        request.patchStep() == null ? new RollbackCheck(library, ours.name(), theirs) : null;
     try (ThreeTrees trees = ThreeTrees.open(library, mergeBase, ours, theirs)) {
       progress.begin("comparing " + mergeBase + ", " + ours + " and " + theirs, -1);
       PackageUpgrade packages = PackageManagers.upgrade(trees, request.resolution());
@@ -124,10 +129,11 @@ public final class Rebase {
           version == null
               ? account.plannedConflicts()
               : account.check(new ImageReference(version.image(), version.version()), warn);
+      List<String> withdrawn = rollbacks == null ? List.of() : outcome.undone(rollbacks);
       String overtaken =
           next == null || version == null ? null : next.concurrent().conflict(version);
       if (version != null && outcome.hold != null) {
-        overtaken = outcome.hold.settle(version, conflicts, overtaken);
+        overtaken = outcome.hold.settle(version, conflicts, !withdrawn.isEmpty(), overtaken);
       }
       return new RebaseResult(
           ours.toString(),
@@ -139,12 +145,20 @@ public final class Rebase {
           outcome.packages,
           conflicts,
           packages.merges().conflicts(outcome.packages),
+          withdrawn,
           overtaken);
     }
   }
 
   private record Outcome(
-      @Nullable CheckInResult version, List<PackageChange> packages, @Nullable ConflictHold hold) {}
+      @Nullable CheckInResult version, List<PackageChange> packages, @Nullable ConflictHold hold) {
+    List<String> undone(RollbackCheck rollbacks) throws IOException {
+      return version == null
+          ? rollbacks.undoneBy(
+              packages.stream().map(each -> each.name() + " " + each.to()).toList())
+          : rollbacks.undoneBy(new ImageReference(version.image(), version.version()));
+    }
+  }
 
   private static MergePlan plan(
       ThreeTrees trees,

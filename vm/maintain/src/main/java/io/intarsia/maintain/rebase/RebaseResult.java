@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param version the new version; null for a dry run or if there was nothing to do
  * @param applied the changed paths
  * @param merged the text files in which both sides changed separate lines, as raw paths
+ * @param withdrawn the packages or the base that it brings back after a rollback; the version is
+ *     then not released
  * @param overtaken see {@link io.intarsia.library.defaults.ConcurrentVersions#conflict}
  */
 public record RebaseResult(
@@ -28,12 +30,14 @@ public record RebaseResult(
     List<PackageChange> packages,
     List<Conflict> conflicts,
     List<PackageConflict> packageConflicts,
+    List<String> withdrawn,
     @Nullable String overtaken) {
   public RebaseResult {
     merged = List.copyOf(merged);
     packages = List.copyOf(packages);
     conflicts = List.copyOf(conflicts);
     packageConflicts = List.copyOf(packageConflicts);
+    withdrawn = List.copyOf(withdrawn);
   }
 
   public boolean hasOpenConflicts() {

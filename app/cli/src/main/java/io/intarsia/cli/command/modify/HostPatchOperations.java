@@ -27,6 +27,7 @@ import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
+import io.intarsia.maintain.patch.RollbackCheck;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
@@ -56,7 +57,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Does the steps of {@code patch} on this host, as the commands of the same names do. */
@@ -198,9 +198,7 @@ final class HostPatchOperations implements PatchOperations {
 
   @Override
   public Set<String> packages(ImageReference version) throws IOException {
-    return library.software(version).packages().stream()
-        .map(each -> each.name() + " " + each.version())
-        .collect(Collectors.toUnmodifiableSet());
+    return RollbackCheck.packages(library, version);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ShortList;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.cache.PackageCache;
 import io.intarsia.maintain.rebase.DerivedImages;
@@ -67,7 +68,7 @@ public final class RebaseCommand extends DiskServingCommand {
             + " host name, keys and logs.",
         "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept, the new version does not become the default, and"
             + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.",
-        "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
+        "If the rebase undoes a rollback, or the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
             + " With a server as the store, the rebase runs on this host, and only the changes are sent.");
     runsPrograms();
     examples(
@@ -145,11 +146,16 @@ public final class RebaseCommand extends DiskServingCommand {
     }
   }
 
-  private static @Nullable String obstacle(RebaseResult result, CheckInResult version) {
-    return Conflict.openPaths(result.conflicts()).isEmpty()
-        ? result.overtaken()
-        : "%s@%d was not made the default, because it has unresolved conflicts; repeat the rebase with --ours, --theirs or --resolve"
-            .formatted(version.image(), version.version());
+  private @Nullable String obstacle(RebaseResult result, CheckInResult version) {
+    if (!Conflict.openPaths(result.conflicts()).isEmpty()) {
+      return "%s@%d was not made the default, because it has unresolved conflicts; repeat the rebase with --ours, --theirs or --resolve"
+          .formatted(version.image(), version.version());
+    }
+    if (result.overtaken() != null || result.withdrawn().isEmpty() || keepDefault.get()) {
+      return result.overtaken();
+    }
+    return "%1$s@%2$d was not made the default, because it would undo a rollback; to release it anyway, run 'intarsia default %1$s@%2$d'"
+        .formatted(version.image(), version.version());
   }
 
   private int runOne(
@@ -161,7 +167,7 @@ public final class RebaseCommand extends DiskServingCommand {
       throws IOException {
     defaults.beforeWorkOn(image.get()).forEach(program::note);
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
-    warnOfUnexaminedParts(library, result);
+    warn(library, result);
     printReport(
         isRoutine(result),
         json -> RebaseReport.json(json, result),
@@ -183,8 +189,13 @@ public final class RebaseCommand extends DiskServingCommand {
     return !dryRun.get() && !result.hasOpenConflicts();
   }
 
-  private void warnOfUnexaminedParts(LibraryServices library, RebaseResult result)
-      throws IOException {
+  /** Precedes the report, so that a JSON document includes the warnings. */
+  private void warn(LibraryServices library, RebaseResult result) throws IOException {
+    if (!result.withdrawn().isEmpty()) {
+      program.note(
+          "this rebase of %s brings back what was rolled back: %s"
+              .formatted(result.image(), ShortList.of(result.withdrawn())));
+    }
     unexamined(library)
         .of(ImageReference.parse(result.image()))
         .of(ImageReference.parse(result.onto()))
@@ -212,7 +223,7 @@ public final class RebaseCommand extends DiskServingCommand {
             RebaseResult result = outcome.result();
             worst[0] = Math.max(worst[0], status(result));
             if (result != null) {
-              warnOfUnexaminedParts(library, result);
+              warn(library, result);
             }
             if (program.json()) {
               RebaseReport.json(json, outcome);
