@@ -110,7 +110,7 @@
 @if(head.user().administrator())
 <p>Export to QEMU over NBD, on the store's host:</p>
 <pre class="command">${frame.invocation().complete("intarsia nbd --listen unix:/tmp/nbd.sock")}</pre>
-<pre class="command">sudo qemu-img info 'nbd+unix:///${reference}?socket=/tmp/nbd.sock'</pre>
+<pre class="command">${frame.invocation().sudo()}qemu-img info 'nbd+unix:///${reference}?socket=/tmp/nbd.sock'</pre>
 @endif
 </details>
 `)

@@ -59,7 +59,7 @@
 @endif
 <p>@if(host.isEmpty())To attach it to your own QEMU on the store's host, run@else A node on host ${host} serves it as <kbd>live/${live.name()}</kbd>. If no node is running, run this on that host@endif:</p>
 <pre class="command">${frame.invocation().complete("intarsia nbd live/" + live.name() + " --listen unix:vm.sock")}</pre>
-<pre class="command">sudo qemu-system-x86_64 -m 1G -drive 'file=nbd+unix:///live/${live.name()}?socket=vm.sock,format=raw,if=virtio'</pre>
+<pre class="command">${frame.invocation().sudo()}qemu-system-x86_64 -m 1G -drive 'file=nbd+unix:///live/${live.name()}?socket=vm.sock,format=raw,if=virtio'</pre>
 @else
 <p>An administrator can attach it to a VM by running <kbd>intarsia nbd</kbd> on @if(host.isEmpty())the store's host@else host ${host}@endif.</p>
 @endif

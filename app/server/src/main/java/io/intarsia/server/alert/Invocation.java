@@ -14,16 +14,42 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the store's directory; null for a cluster, or if the user may not know it
  * @param server the server's URL; null if it is unknown
+ * @param isPersonal whether the directory belongs to a regular user, who needs no {@code sudo}
  */
-public record Invocation(@Nullable String directory, @Nullable String server) {
+public record Invocation(@Nullable String directory, @Nullable String server, boolean isPersonal) {
   private static final String PROGRAM = "intarsia ";
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+
+  /** For a user who does not get the store's directory. */
+  public static Invocation remote(@Nullable String server) {
+    return new Invocation(null, server, false);
+  }
 
   /** {@code library} is the user's. */
   public static Invocation of(LocalServices library, @Nullable String server) throws IOException {
     boolean isDirect = library.principal().administrator() && library.hosts().here() == null;
-    return new Invocation(
-        isDirect ? library.directory().toAbsolutePath().toString() : null, server);
+    if (!isDirect) {
+      return remote(server);
+    }
+    Path directory = library.directory().toAbsolutePath();
+    return new Invocation(directory.toString(), server, hasRegularOwner(directory));
+  }
+
+  /**
+   * The IDs of system accounts, systemd's dynamic users and nobody: https://systemd.io/UIDS-GIDS
+   */
+  private static boolean hasRegularOwner(Path directory) {
+    try {
+      long uid = Integer.toUnsignedLong((int) Files.getAttribute(directory, "unix:uid"));
+      return uid >= 1000 && (uid < 61184 || uid > 65535);
+    } catch (IOException e) {
+      return false; // pages and alerts must still report a store that has vanished
+    }
+  }
+
+  /** The prefix of a command that uses the store's directory, or a socket that serves it. */
+  public String sudo() {
+    return isPersonal ? "" : "sudo ";
   }
 
   /** Completes a command that starts with {@code intarsia}, and can run on the store's host. */
@@ -38,7 +64,9 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
       return "sudo " + command; // its settings name the store
     }
     if (directory != null && isDirectOn(host)) {
-      return "sudo " + PROGRAM + "--store " + ShellQuoting.of(directory) + " " + rest;
+      boolean usesLibvirt = rest.startsWith("backup ") || rest.startsWith("restore ");
+      String prefix = usesLibvirt || !host.isEmpty() ? "sudo " : sudo();
+      return prefix + PROGRAM + "--store " + ShellQuoting.of(directory) + " " + rest;
     }
     CommandType type = CommandType.named(rest.split(" ", 2)[0]);
     boolean runsScanner = rest.matches("scan \\S+ --with .*");

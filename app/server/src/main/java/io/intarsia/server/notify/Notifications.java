@@ -36,7 +36,7 @@ public final class Notifications {
   private final OutboundConnections outward;
   private final Deliveries deliveries;
   private NotifySettings lastRead = NotifySettings.OFF;
-  private Invocation invocation = new Invocation(null, null);
+  private Invocation invocation = Invocation.remote(null);
 
   /**
    * @param library with administrator permissions, opened by {@link Libraries}
@@ -132,7 +132,7 @@ public final class Notifications {
     Mail mail = lastRead.mail();
     if (mail != null && !checkup.checked().isEmpty()) {
       // Owners reach the store through the server, and must not learn its directory.
-      Invocation remote = new Invocation(null, lastRead.link());
+      Invocation remote = Invocation.remote(lastRead.link());
       new OwnerAlerts(library, mail)
           .of(checkup, now)
           .forEach((owner, own) -> attempts.addAll(send(owner, remote, own, jobs != null, now)));

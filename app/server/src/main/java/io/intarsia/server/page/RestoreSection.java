@@ -65,7 +65,7 @@ public record RestoreSection(
     String command =
         isDirect
             ? invocation.complete(restore)
-            : "sudo " + new Invocation(null, invocation.server()).complete(restore);
+            : "sudo " + Invocation.remote(invocation.server()).complete(restore);
     var cockpit = vm == null ? null : CockpitLink.of(visit.library().backups().latestRuns(), vm);
     return new RestoreSection(methods, chosen, command, !isDirect, vm, cockpit);
   }
