@@ -6,7 +6,7 @@
 <p class="muted">${title}: none</p>
 @else
 <details>
-<summary>${title}: ${Shown.count(advisories.size())}</summary>
+<summary>${title}: ${Shown.count(advisories.size())}, counted by source package</summary>
 <div class="scroll">
 <table>
 <thead><tr><th scope="col">Advisory</th><th scope="col">Package</th><th scope="col">Severity</th><th scope="col">Fix</th></tr></thead>

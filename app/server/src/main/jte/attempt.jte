@@ -24,6 +24,7 @@
 @template.attempt-log(title = "Test", log = evidence.testOutput(), isOpen = hasFailed)
 @template.attempt-log(title = "Console", log = evidence.console(), isOpen = hasFailed && evidence.testOutput().text().isEmpty())
 <h2>Advisories</h2>
+<p class="muted">An advisory counts once for each source package here. The findings of <code>patch</code> and <code>scan</code>, and the known vulnerabilities on other pages, count it for each installed package, so their numbers can be higher.</p>
 @template.attempt-advisories(title = "Fixed", advisories = evidence.fixed())
 @template.attempt-advisories(title = "Remaining", advisories = evidence.remaining())
 @if(!evidence.newDefaults().isEmpty())

@@ -115,8 +115,8 @@ class EvidenceTest {
     assertThat(run("show base --attempts")).contains("1 -> 2", "released", "current");
     assertThat(run("show base --attempt latest"))
         .contains("Setting up [base 2]", "output of check", "base@2 login:")
-        .contains("Fixed advisories:\n  base 2 in base (low)")
-        .doesNotContain("Remaining");
+        .contains("counted by source package (--json lists them):\n  1 fixed (1 low)\n\n");
+    assertThat(run("show base --attempt latest --json")).contains("\"base 2\"");
 
     publish();
     patch();
@@ -143,7 +143,7 @@ class EvidenceTest {
     assertThat(patch().reason()).as("when the rejection is remembered").isEqualTo(reason);
     Matcher command = Pattern.compile("for the log, run 'intarsia (.*)'").matcher(reason);
     assertThat(command.find()).as(reason).isTrue();
-    assertThat(run(command.group(1))).contains("Setting up [base 8]", "Remaining advisories");
+    assertThat(run(command.group(1))).contains("Setting up [base 8]", " remaining (");
   }
 
   @Test
@@ -202,7 +202,8 @@ class EvidenceTest {
       String address = "/attempts/base/" + id;
       assertThat(owner.page("/attempts/base")).contains(address);
       assertThat(owner.page("/images/base/2")).contains(address);
-      assertThat(owner.page(address)).contains("&lt;b&gt;https://", "output of check");
+      assertThat(owner.page(address))
+          .contains("&lt;b&gt;https://", "output of check", "Fixed: 1, counted by source package");
 
       assertThat(reader.page("/attempts/base")).doesNotContain(id);
       assertThat(reader.get(address).statusCode()).isEqualTo(404);

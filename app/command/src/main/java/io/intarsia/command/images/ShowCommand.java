@@ -30,7 +30,7 @@ public final class ShowCommand extends LibraryCommand {
       option(
           "--attempt",
           "ID",
-          "Show an attempt with its logs, changed packages and advisories. 'latest' selects the most recent attempt that has them.");
+          "Show an attempt with its logs, changed packages and counts of advisories. 'latest' selects the most recent attempt that has them.");
 
   public ShowCommand(Intarsia program) {
     super(

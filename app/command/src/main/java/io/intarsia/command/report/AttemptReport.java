@@ -12,9 +12,12 @@ import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.attempt.PatchEvidence.ChangedPackage;
 import io.intarsia.library.attempt.PatchEvidence.KnownAdvisory;
 import io.intarsia.library.status.OmissionText;
+import io.intarsia.packages.advisory.Severity;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,8 +121,11 @@ public final class AttemptReport {
     }
     section(text, "Changed packages", evidence.packages().stream().map(AttemptReport::line));
     section(text, "New default configuration files", evidence.newDefaults().stream());
-    section(text, "Fixed advisories", evidence.fixed().stream().map(AttemptReport::line));
-    section(text, "Remaining advisories", evidence.remaining().stream().map(AttemptReport::line));
+    section(
+        text,
+        "Advisories, counted by source package (--json lists them)",
+        Stream.concat(
+            counts("fixed", evidence.fixed()), counts("remaining", evidence.remaining())));
     section(text, "Console", lines(evidence.console()));
     section(text, "Package manager and --run", lines(evidence.output()));
     section(text, "Test", lines(evidence.testOutput()));
@@ -133,13 +139,20 @@ public final class AttemptReport {
             Objects.requireNonNullElse(change.to(), "(removed)"));
   }
 
-  private static String line(KnownAdvisory advisory) {
-    return "%s in %s (%s%s)"
-        .formatted(
-            advisory.id(),
-            advisory.source(),
-            advisory.severity(),
-            advisory.isFixable() ? "" : ", no fix");
+  /** A list would bury the logs, since a distribution has thousands of advisories without a fix. */
+  private static Stream<String> counts(String what, List<KnownAdvisory> advisories) {
+    if (advisories.isEmpty()) {
+      return Stream.empty();
+    }
+    StringJoiner severities = new StringJoiner(", ", " (", ")").setEmptyValue("");
+    for (Severity severity : List.of(Severity.values()).reversed()) {
+      String name = severity.name().toLowerCase(Locale.ROOT);
+      long count = advisories.stream().filter(each -> each.severity().equals(name)).count();
+      if (count > 0) {
+        severities.add(count + " " + name);
+      }
+    }
+    return Stream.of(advisories.size() + " " + what + severities);
   }
 
   private static Stream<String> lines(EvidenceLog log) {
