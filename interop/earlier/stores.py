@@ -132,6 +132,17 @@ class Store:
             shell(f"/usr/bin/python3 -m nbd -u 'nbd+unix:///live/{name}?socket=nbd' -c '{'; '.join(steps)}'")
         Path('nbd').unlink(missing_ok=True)
 
+    def boot(self):
+        """Creates the live image 'vm', with saved options."""
+        # The options are saved once QEMU has started. The disk does not boot, but must seem to allow a login.
+        shell('''set -e; cp -r tree system && mkdir -p system/usr/sbin system/usr/lib/tmpfiles.d
+            touch system/usr/sbin/sshd system/usr/lib/tmpfiles.d/provision.conf && mke2fs -q -t ext4 -O ^has_journal -d system system.raw 2M''')
+        with open('system.raw', 'r+b') as disk:
+            disk.write(b'\xeb\xfe'.ljust(510, b'\0') + b'\x55\xaa')  # a boot sector that loops
+        self('checkin system.raw system', 'clone system vm')
+        shell(f'! {self.program} {self.options} run live/vm --no-kvm --no-network --memory 256MiB --timeout 3s --port {free_port()}:80')
+        self.has('live/*/vm-options')
+
     @contextmanager
     def mounted(self):
         os.makedirs('live', exist_ok=True)
@@ -349,14 +360,7 @@ def spare_copies_and_lost_records(store):
 @fixture('11', '1d4a22294')
 def vm_options(store):
     store.init()
-    # The options are saved once QEMU has started. The disk does not boot, but must seem to allow a login.
-    shell('''set -e; cp -r tree system && mkdir -p system/usr/sbin system/usr/lib/tmpfiles.d
-        touch system/usr/sbin/sshd system/usr/lib/tmpfiles.d/provision.conf && mke2fs -q -t ext4 -O ^has_journal -d system system.raw 2M''')
-    with open('system.raw', 'r+b') as disk:
-        disk.write(b'\xeb\xfe'.ljust(510, b'\0') + b'\x55\xaa')  # a boot sector that loops
-    store('checkin system.raw system', 'clone system vm')
-    shell(f'! {store.program} {store.options} run live/vm --no-kvm --no-network --memory 256MiB --timeout 3s --port {free_port()}:80')
-    store.has('live/*/vm-options')
+    store.boot()
     store.expect_live()
 
 
@@ -451,6 +455,21 @@ def patch_records(store):
     store.expect_versions('web', 3)
     store.expect_versions('app', 1)
     store.expect('show web --attempts --json', 'log --json')
+
+
+@fixture('18-rotated', '2c4f55296')
+def rotated_layers(store):
+    store.init(encrypted=True)
+    store.boot()
+    store.write('vm', 1)
+    store('key rotate')
+    store.write('vm', 2)
+    shutil.rmtree('archive/store/read-cache')  # keeps the archive small
+    store.has('key-rotation')
+    assert sorted(file.read_bytes()[8] for file in Path('archive/store/live').glob('*/layers/*/blocks')) == [2, 3]
+    assert next(Path('archive/store/live').glob('*/vm-options')).read_text().startswith('intarsia-sealed')
+    store.expect('key list --json')
+    store.expect_live('vm')
 
 
 def write(name, builds):

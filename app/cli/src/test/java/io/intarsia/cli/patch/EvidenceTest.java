@@ -15,7 +15,10 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.EvidenceLog;
 import io.intarsia.library.attempt.PatchEvidence;
+import io.intarsia.library.attempt.PatchEvidence.ChangedPackage;
+import io.intarsia.library.attempt.PatchEvidence.KnownAdvisory;
 import io.intarsia.library.attempt.RunSummaries;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.reference.ImageReference;
@@ -130,6 +133,36 @@ class EvidenceTest {
     run("gc");
     assertThat(files("service/evidence")).hasSize(1);
     run("verify");
+  }
+
+  /** Stores contain such files, so these bytes must never be changed. */
+  @Test
+  void readsTheFileOfFormat18() throws IOException {
+    publish();
+    patch();
+    String id = library.releases().attemptsWithEvidence(BASE).getFirst();
+    String text =
+        """
+        "H4sIAAAAAAAA/yWKwQ2DMAxFbVwyQCfoAhTBkSvqCtwRtkLUKEG1JSRmYkiCenpf7z8kUo2IHWJPSXYok3LkAsB6nD5NdwePNfgV/6KnI2wUc2mfrdjSlv/N29c3HNTQza+UTWq1+WdnRZLYmagJA7iYfUgDwAXqBxZPdwAAAA=="
+        36487eee11a045c1\
+        """;
+    for (String folder : List.of("evidence", "copies-evidence")) {
+      Files.writeString(home.resolve(".intarsia/service/" + folder + "/1-" + id + ".json"), text);
+    }
+    assertThat(latest(library))
+        .isEqualTo(
+            new PatchEvidence(
+                List.of(
+                    new ChangedPackage("ssl", "1", "2"),
+                    new ChangedPackage("new", null, "1"),
+                    new ChangedPackage("old", "1", null)),
+                List.of(new KnownAdvisory("CVE-1", "ssl", "high", true)),
+                List.of(new KnownAdvisory("CVE-2", "zip", "low", false)),
+                List.of("/etc/ssl.dpkg-dist"),
+                List.of("a note"),
+                new EvidenceLog("start", 300, "end"),
+                EvidenceLog.of("tested"),
+                EvidenceLog.of("login:")));
   }
 
   @Test
