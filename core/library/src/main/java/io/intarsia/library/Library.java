@@ -300,7 +300,8 @@ public interface Library extends AutoCloseable {
 
   /**
    * Stores scan results for default versions, for display on the server's start page. Results are
-   * ignored for images to which the user may not add versions.
+   * ignored for images to which the user may not add versions. A token that may only add versions
+   * reports only on its own.
    *
    * @param command the scanner's command; empty for a comparison with advisories
    */

@@ -3,9 +3,10 @@ package io.intarsia.library.scan;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.rights.ImagePermissions;
+import io.intarsia.library.history.StatusRights;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.CatalogSnapshot;
@@ -42,8 +43,8 @@ public final class StoredFindings {
   }
 
   /**
-   * Replaces the scanner's earlier results. Results are ignored for former default versions and for
-   * images to which the user may not add versions.
+   * Replaces the scanner's earlier results. Results are ignored for former default versions, and
+   * where the user lacks the {@link StatusRights rights}.
    *
    * @param command the scanner's command; empty for a comparison with advisories
    */
@@ -51,9 +52,7 @@ public final class StoredFindings {
     workspaces.run(workspace -> {
       if (workspace.isWritable()) {
         for (Map.Entry<String, Map<VersionId, ScanOutcome>> file :
-            workspace
-                .read(catalog -> byFile(workspace.permissions(), catalog, outcomes))
-                .entrySet()) {
+            workspace.read(catalog -> byFile(workspace, catalog, outcomes)).entrySet()) {
           report(workspace, file.getKey(), command, file.getValue());
         }
       }
@@ -61,20 +60,22 @@ public final class StoredFindings {
   }
 
   private static Map<String, Map<VersionId, ScanOutcome>> byFile(
-      ImagePermissions permissions, Catalog catalog, List<ScanOutcome> outcomes)
-      throws IOException {
+      Workspace workspace, Catalog catalog, List<ScanOutcome> outcomes) throws IOException {
     Map<String, Map<VersionId, ScanOutcome>> files = new TreeMap<>();
     for (ScanOutcome outcome : outcomes) {
       Image image = catalog.image(outcome.version().name());
       Integer number = outcome.version().version();
+      Version version =
+          image == null || number == null
+              ? null
+              : catalog.version(new VersionId(image.id(), number));
       if (image != null
-          && number != null
-          && permissions.mayAdd(image.name(), image.owner(), image.details())
-          && (Objects.equals(image.defaultVersion(), number.longValue())
-              || catalog.status(new VersionId(image.id(), number)).state().wasNeverReleased())) {
-        files
-            .computeIfAbsent(file(image), _ -> new HashMap<>())
-            .put(new VersionId(image.id(), number), outcome);
+          && version != null
+          && workspace.permissions().mayAdd(image.name(), image.owner(), image.details())
+          && StatusRights.mayChange(workspace, catalog, image, version)
+          && (Objects.equals(image.defaultVersion(), version.id().number())
+              || catalog.status(version.id()).state().wasNeverReleased())) {
+        files.computeIfAbsent(file(image), _ -> new HashMap<>()).put(version.id(), outcome);
       }
     }
     return files;

@@ -10,10 +10,13 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,6 +190,24 @@ class StoredFindingsTest {
     ImageReference web = new ImageReference("web", version);
     library.reportScan(
         "", List.of(new ScanOutcome(web, true, marks.size(), List.of(), marks, suppressed)));
+  }
+
+  @Test
+  void aTokenThatMayOnlyAddEndsOnlyTheFindingsOfItsOwnVersions() throws IOException {
+    scan(library, "", 1, true, "a");
+    var token = new AtMost(AccessRight.WRITE, Set.of());
+    try (Library adder =
+        Libraries.forUser(
+            library, new Principal(Principal.ofProcess().name(), Set.of(), true, token))) {
+      scan(adder, "", 1, true);
+      assertThat(list()).hasSize(1);
+      adder.checkIn(
+          GivenImage.ofStream(new ByteArrayInputStream(new byte[4096])),
+          CheckInRequest.builder("web").build(),
+          Progress.none());
+      scan(adder, "", 2, true);
+      assertThat(list()).isEmpty();
+    }
   }
 
   @Test

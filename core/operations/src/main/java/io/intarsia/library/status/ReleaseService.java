@@ -6,6 +6,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.attempt.EvidenceCodec;
 import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.StatusRights;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.time.Instant;

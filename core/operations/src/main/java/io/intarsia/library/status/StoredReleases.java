@@ -19,6 +19,7 @@ import io.intarsia.library.cloud.PreservedUploads;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NeededBases;
 import io.intarsia.library.history.RemovedVersions;
+import io.intarsia.library.history.StatusRights;
 import io.intarsia.library.publish.PublicationFile;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;

@@ -1,10 +1,9 @@
-package io.intarsia.library.status;
+package io.intarsia.library.history;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
-import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
