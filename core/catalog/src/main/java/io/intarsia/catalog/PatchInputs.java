@@ -12,7 +12,7 @@ package io.intarsia.catalog;
 public record PatchInputs(String attempt, String source, String changes, String options) {
   public PatchInputs {
     if (!attempt.matches("[0-9a-f]{16}")
-        || !(source + changes + options).matches("[0-9a-f]{0,192}")) {
+        || !(source + changes + options).matches("[0-9a-f]{0,256}")) {
       throw new IllegalArgumentException("the inputs of an attempt are malformed");
     }
   }

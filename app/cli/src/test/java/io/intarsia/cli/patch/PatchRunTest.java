@@ -59,6 +59,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The decisions of {@code patch}. Each image has a package of its own name. */
 class PatchRunTest {
@@ -183,12 +185,33 @@ class PatchRunTest {
     assertThat(patch()).isEqualTo("released released released rejected");
     assertThat(world.booted).map(ImageReference::name).containsExactly(BASE, BASE, "db");
     assertThat(patchWithoutWork()).isEqualTo("current current current rejected");
-    assertThat(patch(with(Kind.TEST), IMAGES)).isEqualTo("current current current released");
+    assertThat(patch(with(Kind.TEST), IMAGES)).isEqualTo("current current current rejected");
+    assertThat(patch(new PatchOptions(false, false, true, true, with(Kind.TEST).image()), IMAGES))
+        .isEqualTo("current current current released");
 
     publish("db");
     assertThat(patch()).endsWith("rejected");
     save("db", Kind.EXCLUDE, PatchOption.YES);
     assertThat(alerts()).noneMatch(alert -> alert.kind() == Alert.Kind.PATCH);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TEST, true", "TEST, false", "RUN, true", "RUN, false"})
+  void droppingTheCheckThatRejectedAnUpdateDoesNotReleaseIt(Kind check, boolean isDownload)
+      throws IOException {
+    List<String> base = List.of(BASE);
+    if (isDownload) {
+      world.upstream++;
+    } else {
+      publish(BASE);
+    }
+    assertThat(patch(with(check, "false"), base)).isEqualTo("rejected");
+    assertThat(patch(DEFAULTS, base)).isEqualTo("rejected");
+    assertThat(patch(with(Kind.NO_BOOT, PatchOption.YES), base)).isEqualTo("rejected");
+    save(BASE, check, "true");
+    assertThat(patch(DEFAULTS, base)).as("with the saved check instead").isEqualTo("rejected");
+    assertThat(status(BASE).problem()).containsOnlyOnce("--retry");
+    assertThat(patch(with(check, "corrected"), base)).isEqualTo("released");
   }
 
   private String patchAndRun(String command) throws IOException {
@@ -499,7 +522,7 @@ class PatchRunTest {
   }
 
   @Test
-  void releasesAFamilyOfTestedCandidatesLater() throws IOException {
+  void candidatesWaitUntilTheUserReleasesOrRemovesThem() throws IOException {
     publish(BASE);
     publish("web");
     long records = library.log(null, null).getLast().record();
@@ -511,7 +534,14 @@ class PatchRunTest {
     assertThat(patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), IMAGES))
         .isEqualTo("candidate candidate candidate candidate");
     assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
-    assertThat(patchWithoutWork()).isEqualTo("released released released released");
+    assertThat(patchWithoutWork()).isEqualTo("candidate candidate candidate candidate");
+    publish("db");
+    assertThat(patchWithoutWork()).isEqualTo("candidate candidate candidate candidate");
+
+    library.remove(ImageReference.parse("db@2"), false);
+    assertThat(patch()).isEqualTo("candidate candidate candidate released");
+    library.setDefault(BASE, 2);
+    assertThat(patch()).isEqualTo("current candidate candidate released");
   }
 
   @Test

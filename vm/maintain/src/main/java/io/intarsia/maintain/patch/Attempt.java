@@ -28,6 +28,11 @@ final class Attempt {
   /** How far back a rejection that left no version is remembered. */
   private static final int REMEMBERED = 10;
 
+  /** How far back to look for a candidate. Each run that finds it records it again. */
+  private static final int SEARCHED_FOR_CANDIDATE = 100;
+
+  private static final String RETRY = "; to try it with the present options, add --retry";
+
   private final LibraryServices library;
   private final ReleaseService releases;
   private final Evidence evidence = new Evidence();
@@ -71,14 +76,39 @@ final class Attempt {
     setChanges(changes.isEmpty() ? "" : digest(String.join("\n", changes)));
   }
 
-  /** Sets the options. With others, the same update is a new one. */
-  void use(PatchOptions options) {
-    inputs = new PatchInputs(inputs.attempt(), inputs.source(), inputs.changes(), options.digest());
+  void use(OptionsDigest options) {
+    inputs = new PatchInputs(inputs.attempt(), inputs.source(), inputs.changes(), options.text());
   }
 
   /** Distinguishes the result of {@code --run} from the version in which it runs. */
   void planCommand() {
-    setChanges(digest(inputs.changes() + "\0ran"));
+    setChanges(changesWithCommand());
+  }
+
+  private String changesWithCommand() {
+    return digest(inputs.changes() + "\0ran");
+  }
+
+  /**
+   * Whether a rejection of earlier inputs applies to this attempt, with or without {@code --run}.
+   */
+  boolean isBoundBy(PatchInputs earlier) {
+    return earlier.source().equals(inputs.source())
+        && List.of(inputs.changes(), changesWithCommand()).contains(earlier.changes())
+        && upholds(earlier);
+  }
+
+  /** Whether this attempt's options give no reason to reconsider a rejection. */
+  boolean upholds(PatchInputs earlier) {
+    return new OptionsDigest(inputs.options()).upholds(new OptionsDigest(earlier.options()));
+  }
+
+  /** An earlier rejection, with advice if the user may have expected other options to end it. */
+  Verdict repeat(Verdict rejection, @Nullable PatchInputs earlier) {
+    String reason = Objects.requireNonNull(rejection.reason());
+    return earlier == null || earlier.options().equals(inputs.options()) || reason.endsWith(RETRY)
+        ? rejection
+        : new Verdict(rejection.result(), rejection.version(), reason + RETRY);
   }
 
   private void setChanges(String digest) {
@@ -111,14 +141,35 @@ final class Attempt {
     return PatchStep.of(kind, fromNumber(), inputs);
   }
 
-  /** The rejection of the same plan by the package manager, which left no version. */
+  /**
+   * The rejection of the same plan, which left no version. A rebase also depends on the image's
+   * repositories, so it is repeated.
+   */
   Optional<Verdict> rejection() throws IOException {
     return releases.attempts(from.name(), REMEMBERED).stream()
-        .filter(each -> each.from() == fromNumber() && each.inputs().repeats(inputs))
+        .filter(each -> each.from() == fromNumber() && isBoundBy(each.inputs()))
+        .filter(each -> !each.inputs().changes().isEmpty())
         .filter(each -> !each.id().equals(inputs.attempt()))
         .findFirst()
         .filter(each -> each.result() == Result.REJECTED && each.to() == null)
-        .map(each -> Verdict.without(Result.REJECTED, each.reason()));
+        .map(each -> repeat(Verdict.without(Result.REJECTED, each.reason()), each.inputs()));
+  }
+
+  /** The tested version that {@code --keep-default} has left for the user to release or remove. */
+  Optional<VersionSummary> awaitingApproval() throws IOException {
+    Optional<Integer> number =
+        releases.attempts(from.name(), SEARCHED_FOR_CANDIDATE).stream()
+            .filter(each -> each.from() == fromNumber() && each.to() != null)
+            .filter(each -> each.result() == Result.CANDIDATE || each.result() == Result.REJECTED)
+            .findFirst()
+            .filter(each -> each.result() == Result.CANDIDATE)
+            .map(PatchAttempt::to);
+    return number.isEmpty()
+        ? Optional.empty()
+        : library.versions(from.name()).stream()
+            .filter(each -> each.version() == number.get())
+            .filter(each -> each.status().state().wasNeverReleased())
+            .findAny();
   }
 
   /** Saves the log of a new version, which a later run may resume if this one is killed. */

@@ -82,10 +82,10 @@ final class ImageHistory {
   }
 
   /**
-   * The versions that were made from the default version with the same inputs, newest first. One
+   * The versions that were made from the default version with matching inputs, newest first. One
    * whose run was killed before it had accounted for the changes does not count.
    */
-  Stream<VersionSummary> made(PatchInputs inputs) {
+  Stream<VersionSummary> made(Predicate<PatchInputs> matches) {
     return versions.values().stream()
         .filter(each -> state(each).wasNeverReleased())
         .filter(each ->
@@ -95,7 +95,7 @@ final class ImageHistory {
                     step.from() == current.version()
                         && step.isAccounted()
                         && step.inputs() != null
-                        && step.inputs().repeats(inputs)));
+                        && matches.test(step.inputs())));
   }
 
   /** The newest candidate that a user has added since the default version. */

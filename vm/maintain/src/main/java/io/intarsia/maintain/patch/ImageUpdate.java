@@ -57,7 +57,6 @@ final class ImageUpdate {
   }
 
   Verdict run() throws IOException {
-    attempt.use(options);
     if (!options.retries()) {
       rollbacks.add(history);
     }
@@ -91,7 +90,7 @@ final class ImageUpdate {
     }
     Optional<VersionSummary> earlier =
         history
-            .made(attempt.inputs())
+            .made(attempt.inputs()::repeats)
             .filter(each -> each.removed() == null || each.status().conflicts() != null)
             .findFirst()
             .filter(_ -> !options.retries());
@@ -272,7 +271,7 @@ final class ImageUpdate {
   /** What an earlier run has made of a version, with the same inputs. */
   private Optional<VersionSummary> candidate(VersionSummary version) {
     return history
-        .made(attempt.inputs())
+        .made(attempt.inputs()::repeats)
         .filter(each -> each.removed() == null && each.status().state() == ReleaseState.CANDIDATE)
         .filter(each -> version.reference().toString().equals(each.derivedFrom()))
         .findFirst();
@@ -285,14 +284,16 @@ final class ImageUpdate {
     }
     Optional<Verdict> ofVersion =
         history
-            .made(attempt.inputs())
+            .made(attempt::isBoundBy)
             .filter(each -> each.status().state() == ReleaseState.REJECTED)
             .findFirst()
-            .map(Verdict::rejected);
-    // A rebase also depends on the image's repositories, so one that left no version is repeated.
-    return ofVersion.isPresent() || attempt.inputs().changes().isEmpty()
-        ? ofVersion
-        : attempt.rejection();
+            .map(this::rejectedEarlier);
+    return ofVersion.isPresent() ? ofVersion : attempt.rejection();
+  }
+
+  private Verdict rejectedEarlier(VersionSummary version) {
+    PatchStep step = version.status().patchStep();
+    return attempt.repeat(Verdict.rejected(version), step == null ? null : step.inputs());
   }
 
   private Verdict withoutUpgrade(VersionSummary version) throws IOException {
@@ -300,7 +301,7 @@ final class ImageUpdate {
       return Verdict.without(Result.CURRENT, null);
     }
     if (isRejected(version) && !options.retries()) {
-      return Verdict.rejected(version);
+      return rejectedEarlier(version);
     }
     Optional<Verdict> rejection = rejection();
     if (rejection.isPresent()) {
@@ -315,9 +316,7 @@ final class ImageUpdate {
   private boolean isRejected(VersionSummary version) {
     PatchStep step = version.status().patchStep();
     return version.status().state() == ReleaseState.REJECTED
-        && (step == null
-            || step.inputs() == null
-            || step.inputs().options().equals(options.digest()));
+        && (step == null || step.inputs() == null || attempt.upholds(step.inputs()));
   }
 
   /** Runs the user's command in an updated version, unless an earlier run has, and goes on. */
@@ -361,10 +360,7 @@ final class ImageUpdate {
           reference + " was rejected, because " + objection);
     }
     if (options.keepsDefault()) {
-      return new Verdict(
-          Result.CANDIDATE,
-          summary(reference),
-          "to release the candidate, run 'intarsia default " + reference + "'");
+      return Verdict.candidate(summary(reference));
     }
     ReleaseState state = version.status().state();
     ReleaseState expected =

@@ -77,15 +77,4 @@ public record PatchOptions(
                 texts.get(index)))
         .toList();
   }
-
-  /** Identifies what the options make of an update and its verdict; empty for the defaults. */
-  String digest() {
-    StringBuilder text = new StringBuilder();
-    for (Kind kind : Kind.values()) {
-      if (kind != Kind.EXCLUDE) {
-        image.values(kind).forEach(value -> text.append(kind + " " + value + "\0"));
-      }
-    }
-    return text.isEmpty() ? "" : Attempt.digest(text.toString());
-  }
 }

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -206,6 +207,11 @@ public final class PatchRun {
       return Verdict.without(Result.SKIPPED, "it is locked");
     }
     library.releases().requireRelease(image);
+    Optional<VersionSummary> waiting =
+        options.keepsDefault() ? Optional.empty() : attempt.awaitingApproval();
+    if (waiting.isPresent()) {
+      return Verdict.candidate(waiting.get());
+    }
     List<String> ancestors = family.ancestors(image);
     for (String ancestor : ancestors) {
       if (hasFailed(ancestor)) {
@@ -214,7 +220,9 @@ public final class PatchRun {
       }
     }
     PatchOutcome parent = ancestors.isEmpty() ? null : outcomes.get(ancestors.getFirst());
-    if (parent == null || !parent.result().isDeferred()) {
+    if (parent == null
+        || !parent.result().isDeferred()
+        || (parent.result() == Result.CANDIDATE && !options.keepsDefault())) {
       return followParent(current, attempt, ancestors);
     }
     return parent.to() == null
@@ -231,7 +239,9 @@ public final class PatchRun {
         rollbacks.add(new ImageHistory(library, defaultOf(ancestor)));
       }
     }
-    return new ImageUpdate(gate.of(current.image()), attempt, rollbacks, current, newBase).run();
+    Gate own = gate.of(current.image());
+    attempt.use(OptionsDigest.of(own.options().image(), options.image()));
+    return new ImageUpdate(own, attempt, rollbacks, current, newBase).run();
   }
 
   /** Whether an image failed in this run, or else in the latest run of another job. */

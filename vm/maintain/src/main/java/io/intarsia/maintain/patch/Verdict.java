@@ -29,6 +29,15 @@ record Verdict(
         version.reference() + " was rejected, because " + version.status().reason());
   }
 
+  /** For a version that has passed, and that only the user may release. */
+  static Verdict candidate(VersionSummary version) {
+    return new Verdict(
+        Result.CANDIDATE,
+        version,
+        "to release the candidate, run 'intarsia default %s'; until you release or remove it, only --keep-default updates the image"
+            .formatted(version.reference()));
+  }
+
   /** Adds what was left out, unless the whole update was. */
   Verdict omitting(List<Omission> left) {
     if (result.isFailure()) {

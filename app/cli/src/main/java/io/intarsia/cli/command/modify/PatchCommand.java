@@ -58,7 +58,7 @@ public final class PatchCommand extends ImageOptionsCommand {
   private final Argument<Boolean> keepDefault =
       flag(
           "--keep-default",
-          "Stop before the release. Release the tested candidates with 'intarsia default'.");
+          "Stop before the release. Release the tested candidates with 'intarsia default', or remove them. Until then, runs without this option do not update their images.");
   private final Argument<Boolean> retry =
       flag(
           "--retry",
@@ -89,7 +89,7 @@ public final class PatchCommand extends ImageOptionsCommand {
         "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
             + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
         "The command can run every night. With nothing new, it creates no version. With a server, it requires a --release token.",
-        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1. An update that was left out, or a stale or missing feed, turns 0 and 4 into 5.");
+        "The exit status is 0 if all images are current, 4 if only --dry-run, --keep-default or a waiting candidate prevented that, and otherwise 1. An update that was left out, or a stale or missing feed, turns 0 and 4 into 5.");
     runsPrograms();
     examples(
         "intarsia patch --derived-from debian",
