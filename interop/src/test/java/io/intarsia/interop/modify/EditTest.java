@@ -101,11 +101,11 @@ class EditTest {
     "LABEL=boot /boot ext2 noauto, L, p2",
     "'LABEL=boot /boot ext2 noauto,x-systemd.automount', L, p1",
     "/dev/sda1 /boot ext2, L, p1",
-    "/dev/sdb1 /boot ext2, L, p2",
+    "/dev/sdb1 /boot ext2, L, refused",
     "#, " + XBOOTLDR + ", p1",
     "#, '" + XBOOTLDR + ", attrs=GUID:63', p2",
     "#, uefi, p1",
-    "LABEL=other /boot ext2, " + XBOOTLDR + ", p2",
+    "LABEL=other /boot ext2, " + XBOOTLDR + ", refused",
   })
   void mountsBootPartitionAsTheGuestWould(String fstab, String type, String part)
       throws IOException {
@@ -119,6 +119,10 @@ class EditTest {
     Images.put(boot, disk, MIB);
     Images.put(Images.ext(directory.resolve("typed.root"), "", tree, "8M"), disk, 5 * MIB);
     cli.good("checkin", disk, "typed");
+    if (part.equals("refused")) {
+      cli.refused("would not see the new /boot/new", "edit", "typed", "--", "touch", "boot/new");
+      return;
+    }
     cli.good("edit", "typed", "--", "touch", "boot/new");
     cli.good("cat", "typed:" + part + (part.equals("p1") ? ":/new" : ":/boot/new"));
   }

@@ -115,6 +115,16 @@ class OpenSystemTest {
     assertThat(cli.run("cat", "base:/scratch/file").err()).contains("hides the stored files");
   }
 
+  @Test
+  void anEditCannotWriteUnderAMountThatIsNotAvailable() {
+    Tool.script(
+        directory, "cd tree; mkdir opt; touch opt/old; echo LABEL=apps /opt ext4 >etc/fstab");
+    checkIn();
+    cli.refused("would not see the new /opt/app", "edit", "base", "--", "touch", "opt/app");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+    cli.good("edit", "base", "--", "rm", "opt/old");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"vm", "host"})
   void programsGetAnOrdinaryChrootAndNothingOfTheHost(String backend) {

@@ -17,6 +17,7 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.grow.DiskGrowth;
 import io.intarsia.maintain.mount.ServedSystem;
+import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.system.EditedSystem;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
@@ -142,6 +143,7 @@ public final class EditImage {
         systems.open(live, new Systems.Scope(request.part(), false, layout, inside, List.of()));
     try (system) {
       system.notes().forEach(notes);
+      HiddenFiles hidden = new HiddenFiles(system);
       HostKeys hostKeys = new HostKeys(system.files());
       if (!request.command().isEmpty()) {
         EditRequest.requireSuccess(
@@ -163,6 +165,7 @@ public final class EditImage {
       if (!system.isChanged()) {
         return false;
       }
+      hidden.requireUnchanged();
       system.requireBootable();
       system.relabel(notes);
       return true;

@@ -8,6 +8,7 @@ import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.UnhashedFiles;
 import io.intarsia.maintain.agent.RawText;
+import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.ReplacedFile;
 import io.intarsia.maintain.system.Systems;
@@ -57,9 +58,11 @@ public record PutFile(Systems systems) {
     try (WritableDisk _ = systems.images().open(live)) { // keeps others out
       OpenSystem system = systems.open(live, Systems.Scope.ofPart(target.partition(), null));
       try (system) {
+        HiddenFiles hidden = new HiddenFiles(system);
         ReplacedFile.write(
             system.files(), RawText.of(target.path()), out -> systems.library().cat(source, out));
         system.relabel(warnings);
+        hidden.requireUnchanged();
       } finally {
         system.requireNoLostWrites();
       }

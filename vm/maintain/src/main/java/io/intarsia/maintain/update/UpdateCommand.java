@@ -9,6 +9,7 @@ import io.intarsia.maintain.agent.Program;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NewIdentity;
 import io.intarsia.maintain.edit.NextVersion;
+import io.intarsia.maintain.rebase.layout.HiddenFiles;
 import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
@@ -44,12 +45,14 @@ public record UpdateCommand(String command, Duration timeout) {
       BootGuard guard = BootGuard.of(systems.images(), live);
       OpenSystem system = systems.open(live.name(), Systems.Scope.forPackages());
       try (system) {
+        HiddenFiles hidden = new HiddenFiles(system);
         HostKeys hostKeys = new HostKeys(system.files());
         execute(system);
         if (!system.isChanged()) {
           return null;
         }
         hostKeys.restore(warn);
+        hidden.requireUnchanged();
         system.requireBootable();
         system.relabel(warn);
       } finally {

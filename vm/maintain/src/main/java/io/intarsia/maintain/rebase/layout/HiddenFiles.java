@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of an opened system that the guest does not see, because it mounts something over them
@@ -31,7 +33,7 @@ public final class HiddenFiles {
   public HiddenFiles(OpenSystem system) throws IOException {
     this.system = system;
     for (Fstab.Line line : system.unavailableMounts()) {
-      before.put(line, below(line));
+      before.put(line, Objects.requireNonNullElseGet(below(line), TreeMap::new));
     }
   }
 
@@ -39,16 +41,22 @@ public final class HiddenFiles {
   public void requireUnchanged() throws IOException {
     for (Fstab.Line line : system.unavailableMounts()) {
       SortedMap<String, Stamp> written = below(line);
+      if (written == null) {
+        throw new BadChangeException(
+            "the image's mount at %s hides more than %d files; remove them with 'intarsia edit'"
+                .formatted(line.directory(), MAX_FILES));
+      }
       written.entrySet().removeAll(before.getOrDefault(line, new TreeMap<>()).entrySet());
       if (!written.isEmpty()) {
         throw new BadChangeException(
-            "the guest would not see the new %s, because it mounts %s at %s, which is not available here; the image was not changed. Install this change in the running guest"
+            "the guest would not see the new %s, because it mounts %s at %s, which is not available here; make this change in the running guest"
                 .formatted(RawText.decode(written.firstKey()), line.device(), line.directory()));
       }
     }
   }
 
-  private SortedMap<String, Stamp> below(Fstab.Line line) throws IOException {
+  /** Null if there are too many. */
+  private @Nullable SortedMap<String, Stamp> below(Fstab.Line line) throws IOException {
     ImageFiles files = system.files();
     SortedMap<String, Stamp> stamps = new TreeMap<>();
     String top = RawText.encode(line.directory());
@@ -65,9 +73,7 @@ public final class HiddenFiles {
         stamps.put(path, new Stamp(status.inode(), status.size(), status.changed()));
       }
       if (paths.size() > MAX_FILES) {
-        throw new BadChangeException(
-            "the image's mount at %s hides more than %d files; remove them with 'intarsia edit'"
-                .formatted(line.directory(), MAX_FILES));
+        return null;
       }
     }
     return stamps;
