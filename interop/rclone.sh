@@ -139,7 +139,8 @@ i checkin 4.raw second
 i mirror ./usb
 ls usb/records/* | tail -2 | xargs rm # the last record and its copy
 exits 3 "mirror is incomplete" --store partial mirror --restore ./usb
-exits 3 "" --store partial repair
+exits 3 "has discarded nothing" --store partial repair
+exits 3 "has now been discarded" --store partial repair --accept-lost-records
 has partial first 5.raw
 
 echo "== a full destination keeps its versions, and drops the remains of an upload that is no longer needed"

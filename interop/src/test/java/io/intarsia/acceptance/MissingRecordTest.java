@@ -94,7 +94,9 @@ class MissingRecordTest {
 
     deleteWithCopy(1);
     Files.delete(cli.store().resolve("catalog.db"));
-    assertReportsDamage("--accept-lost-records", "repair");
+    assertReportsDamage("has discarded nothing", "repair");
+    assertThat(record(1)).doesNotExist();
+    assertReportsDamage("has now been discarded", "repair", "--accept-lost-records");
     cli.good("repair", "--accept-lost-records");
     cli.good("verify");
   }

@@ -346,7 +346,7 @@ public final class MirrorRestore {
     }
     if (missing > 0) {
       progress.note(
-          "the mirror is incomplete: it lacks %d of %d records. Run 'intarsia repair' with --from for this mirror and for any other; it discards the records that none of them has"
+          "the mirror is incomplete: it lacks %d of %d records. Run 'intarsia repair' with --from for this mirror and for any other"
               .formatted(missing, last));
     }
     if (!isFinished && (lastRecord != null || last == 0)) {

@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.bytes.work.RateLimit;
@@ -119,6 +120,10 @@ class MirrorDamageTest {
     Files.delete(mirror.resolve(RecordFile.key(1)));
 
     assertThat(restore(store).isDamaged()).isTrue();
+    try (LocalServices library = LocalServices.of(Libraries.open(store, KEYS))) {
+      assertThatThrownBy(library.recovery()::acceptLostRecords)
+          .hasMessageContaining("has now been discarded");
+    }
     assertThat(repair(store))
         .extracting(VerifyResult.Damage::file)
         .containsExactly(RecordFile.key(1), RecordFile.key(5));

@@ -50,7 +50,7 @@ public final class RepairCommand extends LibraryCommand {
           "--accept-lost-records",
           "End the hold that follows the loss of a record. First check the owners, permissions,"
               + " locks and protected versions.",
-          "If the lost record has not been discarded yet, discard it without trying the mirror, and"
+          "If the lost record has not been discarded yet, discard it, and"
               + " start the hold. This cannot be undone.",
           "Also give up the files in service/ that have no usable copy in the store.");
 
@@ -64,9 +64,8 @@ public final class RepairCommand extends LibraryCommand {
             + " and the list of packs that gc is about to delete. Records, keys, settings, accounts, OpenStack images and other essential files are"
             + " restored from their spare copies, and most also from a copy of the store in --from, unless that is outdated.",
         "In a cluster, it first refills an empty database from the bucket, or rolls a restored one forward.",
-        "If a record has no copy left, 'intarsia repair' itself discards it, which cannot be undone. If you have a copy"
-            + " of the store, use --from on the first run. A store with a mirror stops instead and shows how to"
-            + " recover the record. It discards the record only with --accept-lost-records.",
+        "If a record has no copy left, the repair stops, so that you can try mirrors and other copies of the store with"
+            + " --from. It discards the record only with --accept-lost-records, which cannot be undone.",
         "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
             + " images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");

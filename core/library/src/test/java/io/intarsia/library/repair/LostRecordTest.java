@@ -1,6 +1,7 @@
 package io.intarsia.library.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
@@ -19,12 +20,12 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
-import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -93,6 +94,17 @@ class LostRecordTest {
     }
   }
 
+  /** Returns the file of the first one. */
+  private String discardLostRecords() throws IOException {
+    try (LocalServices library = LocalServices.of(Libraries.open(store))) {
+      return assertThatExceptionOfType(DamagedException.class)
+          .isThrownBy(library.recovery()::acceptLostRecords)
+          .withMessageContaining("has now been discarded")
+          .actual()
+          .file();
+    }
+  }
+
   /** Almost every record of this history depends on an earlier one. */
   private void writeHistory(LocalServices library) throws IOException {
     RecoveryService recovery = library.recovery();
@@ -126,12 +138,8 @@ class LostRecordTest {
       loseRecord(record);
       String file = RecordFile.key(record);
 
-      RepairResult result = repair();
+      assertThat(discardLostRecords()).isEqualTo(file);
 
-      assertThat(result.notes())
-          .as(file)
-          .anyMatch(note -> note.startsWith(file + " has no intact"));
-      assertThat(result.damaged()).extracting(Damage::file).containsExactly(file);
       run(library -> {
         assertThat(library.recovery().acceptLostRecords()).isOne();
         library.gc(false, Progress.none());
@@ -166,7 +174,7 @@ class LostRecordTest {
       library.changeAccess("later", List.of(new AccessGrant("anna.test", AccessRight.READ)));
     });
     loseRecord(3);
-    repair();
+    discardLostRecords();
 
     run(library -> {
       assertThat(visibleToAnna(library)).containsExactly("later");
@@ -199,7 +207,7 @@ class LostRecordTest {
     Files.delete(store.resolve(RecordFile.copyKey(2)));
     Files.delete(store.resolve(RecordFile.key(2)));
     loseRecord(3);
-    repair();
+    discardLostRecords();
 
     run(library -> {
       assertThat(checkIn(library, "a", 4)).isGreaterThan(2);

@@ -9,6 +9,7 @@ import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
@@ -281,6 +282,8 @@ class RecordRepairTest {
     deleteWithCopy(3);
     assertThat(runRepair().notes()).anyMatch(note -> note.contains("has no intact copy"));
     try (Library library = open(store)) {
+      assertThatThrownBy(LocalServices.of(library).recovery()::acceptLostRecords)
+          .hasMessageContaining("has now been discarded");
       assertThat(library.list()).isNotEmpty().noneMatch(image -> image.name().startsWith("other"));
     }
   }

@@ -1,5 +1,7 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.StoredBackups;
@@ -78,8 +80,10 @@ public record StoredRecovery(Workspaces workspaces, Workspaces.Action discardRec
       if (!e.file().startsWith(RecordFile.PREFIX)) {
         throw e;
       }
-      workspaces.runAlone(discardRecords);
-      return workspaces.call(Hold::end);
+    } catch (CatalogDamagedException e) {
+      DebugLog.retry("a lost record may keep the catalog from being rebuilt", e);
     }
+    workspaces.runAlone(discardRecords);
+    return workspaces.call(Hold::end);
   }
 }

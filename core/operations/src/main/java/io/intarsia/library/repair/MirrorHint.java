@@ -5,6 +5,7 @@ import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,13 +39,14 @@ final class MirrorHint {
   }
 
   /** The lines to show if the repair has stopped rather than discard a record. */
-  static List<String> forRecords(Workspace workspace) {
+  static List<String> forRecord(Workspace workspace, long number) throws IOException {
+    String stopped =
+        "the repair has stopped, and has discarded nothing: %s has no intact copy in this store"
+            .formatted(RecordFile.key(number));
     List<String> lines =
-        commands(
-            workspace,
-            mirrors(workspace),
-            "the repair has stopped, and has discarded nothing: a record has no intact copy in this store, but a"
-                + " mirror may have one.");
+        mayHaveRecord(workspace, number)
+            ? commands(workspace, mirrors(workspace), stopped + ", but a mirror may have one.")
+            : new ArrayList<>(List.of(stopped));
     lines.add(
         "if no mirror or other copy of the store has the record, 'intarsia repair"
             + " --accept-lost-records' discards it. A record that has been discarded cannot be restored");
@@ -92,7 +94,7 @@ final class MirrorHint {
    * Whether a mirror may have a record. Trying one does not rule that out, because several disks
    * may take turns at its mount point.
    */
-  static boolean mayHaveRecord(Workspace workspace, long number) throws IOException {
+  private static boolean mayHaveRecord(Workspace workspace, long number) throws IOException {
     return hasMirror(workspace)
         || new MirrorStatuses(workspace)
             .entries().stream()

@@ -33,9 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores damaged or missing records from their spare copies, from the catalog, or from other
- * copies of the store. What none of them has is declared lost, which puts the store on {@link
- * Hold}, unless a mirror may still have it. Readable records, and records in another format
- * version, are left unchanged.
+ * copies of the store. What none of them has is declared lost only on request, which puts the store
+ * on {@link Hold}. Readable records, and records in another format version, are left unchanged.
  */
 final class RecordRepair {
   /** More than this suggests a stray file or an incomplete copy, not a loss to be accepted. */
@@ -43,11 +42,11 @@ final class RecordRepair {
 
   private final Workspace workspace;
   private final RepairSources sources;
-  private final boolean sparesForMirror;
+  private final boolean discards;
   private final List<String> notes;
   private final List<String> written = new ArrayList<>();
   private final Map<Long, String> readErrors = new HashMap<>();
-  private boolean needsMirror;
+  private boolean hasStopped;
 
   /** Another place that has records. */
   private record Source(String name, Reader reader) {}
@@ -61,11 +60,10 @@ final class RecordRepair {
   /**
    * Reports restored records and failures to {@code notes}.
    *
-   * @param sparesForMirror whether to discard no record that one of the store's mirrors may have
+   * @param discards whether to discard the records that no source has
    */
-  RecordRepair(
-      Workspace workspace, RepairSources sources, boolean sparesForMirror, List<String> notes) {
-    this.sparesForMirror = sparesForMirror;
+  RecordRepair(Workspace workspace, RepairSources sources, boolean discards, List<String> notes) {
+    this.discards = discards;
     this.workspace = workspace;
     this.sources = sources;
     this.notes = notes;
@@ -94,9 +92,9 @@ final class RecordRepair {
     return written;
   }
 
-  /** Whether {@link #run} has left records missing, to be recovered from a mirror. */
-  boolean needsMirror() {
-    return needsMirror;
+  /** Whether {@link #run} has left records missing, for the user to recover or give up. */
+  boolean hasStopped() {
+    return hasStopped;
   }
 
   /** An empty catalog stands in for one that is too damaged to open. */
@@ -216,7 +214,7 @@ final class RecordRepair {
       obstacle = "run 'intarsia repair' on another host, or restore the database";
     } else if (lost.size() > MAX_LOST) {
       obstacle = "over " + MAX_LOST + " records are missing; check the files in records/";
-    } else if (lost.getFirst() <= lastRecord(catalog) && isIntact(catalog)) {
+    } else if (lost.getFirst() <= lastRecord(catalog) && (!discards || isIntact(catalog))) {
       obstacle =
           "the catalog may still reflect its change. To give that change up, move %s out of the store and repair again"
               .formatted(opened.catalogName());
@@ -225,8 +223,9 @@ final class RecordRepair {
       notes.add("cannot restore " + RecordFile.key(lost.getFirst()) + ": " + obstacle);
       return;
     }
-    if (sparesForMirror && MirrorHint.mayHaveRecord(workspace, lost.getFirst())) {
-      needsMirror = true;
+    if (!discards) {
+      notes.addAll(MirrorHint.forRecord(workspace, lost.getFirst()));
+      hasStopped = true;
       return;
     }
     RecordAuthor author = new RecordAuthor(opened.permissions().principal().name(), opened.now());

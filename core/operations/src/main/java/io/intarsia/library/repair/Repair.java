@@ -74,7 +74,7 @@ public final class Repair {
   private final Set<String> lostFiles = new TreeSet<>();
   private long lost;
   private long restored;
-  private boolean ignoresMirror;
+  private boolean discardsRecords;
   private List<StoreBackend> mirrors = List.of();
 
   /** Repairs from these stores and image files; {@code fromKeys} unlocks encrypted stores. */
@@ -102,7 +102,7 @@ public final class Repair {
   }
 
   /**
-   * Repairs, and discards the records that have no copy even if a mirror may have them.
+   * Repairs, and discards the records that have no copy in the store.
    *
    * @throws DamagedException if the store is then on hold, because it could not be checked yet
    */
@@ -110,7 +110,7 @@ public final class Repair {
     workspace.requireWritable();
     workspace.close();
     Repair repair = new Repair(workspace, List.of(), KeySource.NONE, Progress.none());
-    repair.ignoresMirror = true;
+    repair.discardsRecords = true;
     for (VerifyResult.Damage damage : repair.run().damaged()) {
       if (isHold(damage)) {
         throw new DamagedException(
@@ -150,11 +150,10 @@ public final class Repair {
         var afterRebuild = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
         collectDamage(afterRebuild, files, packs);
       }
-      RecordRepair recordRepair = new RecordRepair(workspace, sources, !ignoresMirror, notes);
+      RecordRepair recordRepair = new RecordRepair(workspace, sources, discardsRecords, notes);
       List<String> records = recordRepair.run();
       files.addAll(records);
-      if (recordRepair.needsMirror()) {
-        notes.addAll(MirrorHint.forRecords(workspace));
+      if (recordRepair.hasStopped()) {
         return result(files, verifyQuickly());
       }
       rebuildCatalog(files);
