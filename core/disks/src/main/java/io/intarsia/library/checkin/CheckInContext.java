@@ -98,9 +98,25 @@ record CheckInContext(
     }
   }
 
+  /**
+   * Whether a user's image file is checked in. A VM's disk, a service's file and an OpenStack
+   * upload are taken as they are.
+   */
+  boolean importsFile() {
+    return !(image instanceof MachineImage || image instanceof GivenDisk)
+        && !ImagePermissions.isServiceImage(request.name())
+        && request.notes().stream().noneMatch(CloudNotes::isUpload);
+  }
+
   VersionCommit versionCommit(@Nullable VersionId derivedFrom) throws IOException {
+    return versionCommit(derivedFrom, /* isHeldBack= */ false);
+  }
+
+  VersionCommit versionCommit(@Nullable VersionId derivedFrom, boolean isHeldBack)
+      throws IOException {
     CheckInRequest effective = changesHeldImage() ? request.withKeepDefault(true) : request;
-    return new VersionCommit(workspace, quarantine, effective, image, derivedFrom, startNanos);
+    return new VersionCommit(
+        workspace, quarantine, effective, image, derivedFrom, isHeldBack, startNanos);
   }
 
   /** An edit or rebase of an image without a release would release what was held back. */

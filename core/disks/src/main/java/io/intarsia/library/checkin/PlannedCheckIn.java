@@ -56,6 +56,8 @@ final class PlannedCheckIn {
   /** Guides the chunking even if the strategy references none of its data. */
   private final @Nullable ChangedBase base;
 
+  private boolean isHeldBack;
+
   PlannedCheckIn(CheckInContext context, CheckInStrategy strategy) {
     this.context = context;
     this.strategy = strategy;
@@ -75,11 +77,16 @@ final class PlannedCheckIn {
           .requireCheckIn(request.name(), workspace.catalog().image(request.name()));
       workspace.store(); // opens while the planner runs
       Truncation truncation = planning.truncation();
+      isHeldBack = truncation.isFound() && context.importsFile();
       CheckInResult same =
           strategy == CheckInStrategy.FULL_UNLESS_IDENTICAL
               ? reuseIdentical(planning, derivedFrom)
               : null;
-      return truncation.explain(same != null ? same : store(planning, derivedFrom));
+      CheckInResult result = truncation.explain(same != null ? same : store(planning, derivedFrom));
+      return isHeldBack
+          ? result.withNote(
+              "the version is only a candidate; if its disks are complete, release it with 'intarsia default'")
+          : result;
     } finally {
       if (base != null) {
         DiskSession.endTask();
@@ -115,7 +122,9 @@ final class PlannedCheckIn {
     try {
       return request.keepFile() || hasFile
           ? commitWithFile(derivedFrom, stored, same::requireStillPresent)
-          : context.versionCommit(derivedFrom).commit(null, stored, same::requireStillPresent);
+          : context
+              .versionCommit(derivedFrom, isHeldBack)
+              .commit(null, stored, same::requireStillPresent);
     } catch (SameVersion.GoneException | CondemnedException e) {
       return null;
     }
@@ -173,7 +182,7 @@ final class PlannedCheckIn {
       CheckInResult result =
           request.keepFile()
               ? commitWithFile(derivedFrom, stored, _ -> {})
-              : context.versionCommit(derivedFrom).commit(inserter, stored, _ -> {});
+              : context.versionCommit(derivedFrom, isHeldBack).commit(inserter, stored, _ -> {});
       return result.withFullListings(fullListings(plan));
     } finally {
       threads.shutdownNow();
@@ -245,7 +254,7 @@ final class PlannedCheckIn {
         inserter.seal();
         InsertCounts more = KeepFile.sum(keepFile.counts(), inserter.counts());
         return context
-            .versionCommit(derivedFrom)
+            .versionCommit(derivedFrom, isHeldBack)
             .commit(inserter, stored.with(manifest, more, keepFile.notes()), condition);
       }
     } finally {

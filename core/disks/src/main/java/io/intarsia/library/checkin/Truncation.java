@@ -45,6 +45,10 @@ final class Truncation {
     }
   }
 
+  boolean isFound() {
+    return !warnings.isEmpty();
+  }
+
   /** Adds the warnings, and names the cause instead of the errors that follow from it. */
   CheckInResult explain(CheckInResult result) {
     CheckInResult explained =

@@ -31,13 +31,18 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds a stored version, given its parent (or null) and the check-in's start in nano time. */
+/**
+ * Adds a stored version, given its parent (or null) and the check-in's start in nano time.
+ *
+ * @param isHeldBack whether it becomes a candidate, without holding back later versions
+ */
 record VersionCommit(
     Workspace workspace,
     Quarantine quarantine,
     CheckInRequest request,
     DiskImage image,
     @Nullable VersionId derivedFrom,
+    boolean isHeldBack,
     long startNanos) {
 
   /**
@@ -115,7 +120,9 @@ record VersionCommit(
                           null,
                           request.keepFile(),
                           trust(catalog));
-                  return request.keepDefault() || isOvertaken(catalog.image(request.name()))
+                  return isHeldBack
+                          || request.keepDefault()
+                          || isOvertaken(catalog.image(request.name()))
                       ? List.of(version, asCandidate(added.id()))
                       : List.of(version);
                 })

@@ -116,7 +116,7 @@ public record SentVersion(
         droppedBytes,
         dropped,
         null,
-        null,
+        status != null && status.state().wasNeverReleased() ? status : null,
         ofSource);
   }
 

@@ -6,6 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.Mirror;
 import io.intarsia.cli.Run;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.transfer.ClientCheckIn;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -57,7 +64,7 @@ class IncompleteDownloadTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"dos", "gpt", "none"})
-  void storesATruncatedDiskWithAWarning(String table) throws Exception {
+  void storesATruncatedDiskAsACandidate(String table) throws Exception {
     byte[] noise = new byte[5 << 20];
     new Random(1).nextBytes(noise);
     Files.write(Files.createDirectory(home.resolve("tree")).resolve("noise"), noise);
@@ -70,17 +77,32 @@ class IncompleteDownloadTest {
                 + " mke2fs -q -F -t ext4 -d tree -E offset=1048576 disk 9M");
     Path disk = home.resolve("disk");
     Run.good(home, "init");
-    assertThat(Run.good(home, "checkin", disk.toString(), "whole").err()).isEmpty();
+    assertThat(Run.good(home, "checkin", disk.toString(), "a").err()).isEmpty();
+    Path whole = Files.copy(disk, home.resolve("whole"));
     try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
       file.setLength(4 << 20);
     }
     for (int time = 0; time < 2; time++) { // the second check-in finds the same bytes stored
-      JsonNode result = Run.json(home, "checkin", disk.toString(), "cut");
+      JsonNode result = Run.json(home, "checkin", disk.toString(), "a");
       assertThat(result.at("/warnings/0").asString())
           .contains(table.equals("none") ? "smaller than the file system" : "6.0 MiB of 10 MiB");
       assertThat(result.at("/understood/0/problem").asString()).startsWith("truncated");
     }
-    assertThat(Run.good(home, "checkout", "cut", "-").out()).isEqualTo(Files.readAllBytes(disk));
+    assertThat(Run.good(home, "checkout", "a@2", "-").out()).isEqualTo(Files.readAllBytes(disk));
+    try (LocalServices server = LocalServices.of(Libraries.open(home.resolve(".intarsia")));
+        ClientCheckIn client =
+            ClientCheckIn.begin(server.transfer(), home.resolve("client"), server.chunkSize())) {
+      client.know(new ImageReference("a", 1), false);
+      CheckInResult stored = client.checkIn(CheckInRequest.of(disk, "a"), null, Progress.none());
+      assertThat(client.send(stored, Progress.none()).version()).isEqualTo(4);
+    }
+    assertThat(defaultVersion()).isOne();
+    Run.good(home, "checkin", whole.toString(), "a");
+    assertThat(defaultVersion()).isEqualTo(5);
+  }
+
+  private int defaultVersion() {
+    return Run.json(home, "show", "a").get("version").asInt();
   }
 
   @ParameterizedTest
