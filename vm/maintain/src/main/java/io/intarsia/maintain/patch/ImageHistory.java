@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An image's versions, with the steps that {@code patch} has recorded in them. */
-final class ImageHistory {
+public final class ImageHistory {
   /** Includes removed versions, because a removal undoes neither a rejection nor a rollback. */
   private final SequencedMap<String, VersionSummary> versions = new LinkedHashMap<>();
 
@@ -31,6 +31,18 @@ final class ImageHistory {
             library.versions(current.image()).stream(), library.removed(current.image()).stream())
         .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
         .forEach(each -> versions.put(each.reference().toString(), each));
+  }
+
+  /** A version itself or, if {@code patch} has only updated packages in it, where that began. */
+  public static VersionSummary beforeUpdates(Library library, VersionSummary version)
+      throws IOException {
+    return isStep(version, PatchStep.Kind.UPGRADE)
+        ? new ImageHistory(library, version)
+            .lineage(version).stream()
+                .filter(each -> !isStep(each, PatchStep.Kind.UPGRADE))
+                .findFirst()
+                .orElse(version)
+        : version;
   }
 
   static boolean isStep(VersionSummary version, PatchStep.Kind kind) {

@@ -49,6 +49,8 @@ public final class RefreshCommand extends LibraryCommand {
         "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
             + " if the file has changed and is a plausible successor: a complete disk image, and no older release. With --all, a failed download does not stop the other downloads, but the"
             + " exit status is 1.",
+        "If you have changed the default version, the download is only a candidate. 'intarsia patch' carries your"
+            + " changes over to it.",
         "An image that was checked in with --upstream follows its entry in 'intarsia upstreams', even if the"
             + " entry's URLs have changed.");
     examples("intarsia refresh debian", "intarsia refresh --all");

@@ -8,8 +8,10 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.maintain.patch.ImageHistory;
 import io.intarsia.remote.client.Scratch;
 import io.intarsia.remote.download.DownloadedImage;
 import io.intarsia.remote.download.Origin;
@@ -115,8 +117,10 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
         Origin origin = fetch(download, known, previous, options(request));
         // A verified file need not be downloaded again if its check-in fails.
         isWorthKeeping = origin != null && origin.isVerified();
+        CheckInRequest effective =
+            origin == null || known == null ? request : sparingChanges(request);
         CheckInResult result =
-            origin == null ? null : store(download.file(), scratch, request, origin, previous);
+            origin == null ? null : store(download.file(), scratch, effective, origin, previous);
         isWorthKeeping = false;
         return result == null || origin == null ? null : trust(result, origin, source);
       } finally {
@@ -125,6 +129,20 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
         }
       }
     }
+  }
+
+  /** Holds a refreshed download back if the default version has changes that it would displace. */
+  private CheckInRequest sparingChanges(CheckInRequest request) throws IOException {
+    if (request.keepDefault()) {
+      return request;
+    }
+    VersionSummary current = library.show(new ImageReference(request.name(), null)).summary();
+    VersionSummary start = ImageHistory.beforeUpdates(library, current);
+    if (start.removed() == null && Origin.of(library.show(start.reference()).notes()) != null) {
+      return request;
+    }
+    library.releases().holdDefault(request.name()); // so that the pin is not a user's
+    return request.withKeepDefault(true);
   }
 
   private @Nullable Origin fetch(

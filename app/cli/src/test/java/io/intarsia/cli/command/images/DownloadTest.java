@@ -220,6 +220,18 @@ class DownloadTest {
   }
 
   @Test
+  void refreshDoesNotReplaceTheOwnersChanges() throws IOException {
+    Run.good(home, "checkin", url, "a");
+    Path edited = Files.write(home.resolve("edited"), disk(3));
+    Run.good(home, "checkin", edited.toString(), "a");
+    mirror.put("/disk.img", disk(2));
+    assertThat(Run.good(home, "refresh", "a").err()).contains("still refers to a@2");
+    assertThat(Run.json(home, "show", "a").get("version").asInt()).isEqualTo(2);
+    Run.good(home, "checkin", edited.toString(), "a");
+    assertThat(Run.json(home, "show", "a").get("version").asInt()).as("no pin").isEqualTo(4);
+  }
+
+  @Test
   void refreshDoesNotDowngrade() {
     String newer = mirror.put("/newer", disk(2));
     Run.good(home, "checkin", mirror.redirect("/any", url), "a");
