@@ -214,6 +214,24 @@ class PatchRunTest {
     assertThat(patch(with(check, "corrected"), base)).isEqualTo("released");
   }
 
+  /**
+   * Release 0.8.0 recorded the package changes of a step, but neither its inputs nor its options.
+   */
+  @Test
+  void aRejectionByAnEarlierReleaseStandsUntilTheUpdateChanges() throws IOException {
+    List<String> db = List.of("db");
+    publish("db");
+    assertThat(patch(with(Kind.TEST, "false"), db)).isEqualTo("rejected");
+    VersionStatus.PatchStep step = Objects.requireNonNull(status("db@2").patchStep());
+    var earlier =
+        new VersionStatus.PatchStep(step.kind(), step.from(), step.packages(), "", null, false);
+    library.releases().record(ImageReference.parse("db@2"), VersionStatus.of(earlier));
+    assertThat(patch(DEFAULTS, db)).isEqualTo("rejected");
+    assertThat(library.versions("db")).hasSize(2);
+    publish("db");
+    assertThat(patch(DEFAULTS, db)).isEqualTo("released");
+  }
+
   private String patchAndRun(String command) throws IOException {
     return patch(with(Kind.RUN, command), List.of(BASE, "db"));
   }

@@ -17,6 +17,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An image's versions, with the steps that {@code patch} has recorded in them. */
 public final class ImageHistory {
@@ -108,6 +109,31 @@ public final class ImageHistory {
                         && step.isAccounted()
                         && step.inputs() != null
                         && matches.test(step.inputs())));
+  }
+
+  /**
+   * The rejection of an update by release 0.8.0, which recorded its package changes, but no inputs.
+   *
+   * @param source the new base or download, or null
+   */
+  Optional<VersionSummary> rejectedWithoutInputs(
+      @Nullable ImageReference source, List<String> changes) {
+    List<Long> hashes = changes.stream().map(Rollbacks::hash).sorted().toList();
+    return versions.values().stream()
+        .filter(each -> state(each) == ReleaseState.REJECTED)
+        .filter(each ->
+            hasStep(
+                each,
+                step ->
+                    step.inputs() == null
+                        && step.kind() != PatchStep.Kind.DOWNLOAD
+                        && step.from() == current.version()
+                        && step.packages().equals(hashes)))
+        .filter(each ->
+            source == null
+                ? current.reference().toString().equals(each.derivedFrom())
+                : contains(each, source))
+        .findFirst();
   }
 
   /** The newest candidate that a user has added since the default version. */

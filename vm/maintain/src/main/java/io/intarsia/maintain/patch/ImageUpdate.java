@@ -33,6 +33,8 @@ final class ImageUpdate {
   private final VersionSummary current;
   private final @Nullable ImageReference newBase;
   private ImageHistory history;
+  private @Nullable ImageReference followed;
+  private List<String> planned = List.of();
 
   /**
    * @param rollbacks those of the image's ancestors
@@ -70,6 +72,7 @@ final class ImageUpdate {
                         .formatted(current.reference(), candidate.reference())));
     Verdict verdict = source == null ? null : follow(source);
     if (verdict == null) {
+      followed = null;
       attempt.follow(null);
       verdict = Objects.requireNonNull(upgrade(current));
     }
@@ -83,6 +86,7 @@ final class ImageUpdate {
       return null;
     }
     VersionSummary target = summary(source);
+    followed = source;
     attempt.follow(target);
     ImageReference oldDownload = newBase == null ? downloadBelowOwnChanges() : null;
     if (newBase == null && oldDownload == null) {
@@ -206,7 +210,7 @@ final class ImageUpdate {
                 changes -> begin(version, carried, changes),
                 attempt.log());
     List<String> changes = upgraded.changes();
-    attempt.plan(changes);
+    plan(changes);
     List<String> remaining = notReplaced(carried, changes);
     if (!remaining.isEmpty()) {
       attempt.omit(withdrawn(remaining));
@@ -220,7 +224,7 @@ final class ImageUpdate {
       return resume(version, changes);
     }
     attempt.omit(withdrawn(changes));
-    attempt.plan(List.of());
+    plan(List.of());
     Verdict verdict = withoutUpgrade(version);
     return unsupported.isPresent() && verdict.result().isUpdated()
         ? new Verdict(
@@ -233,7 +237,7 @@ final class ImageUpdate {
   /** The step of the version that will have these changes; empty if none is to be made. */
   private Optional<PatchStep> begin(
       VersionSummary version, List<String> carried, List<String> changes) throws IOException {
-    attempt.plan(changes);
+    plan(changes);
     return options.isDryRun()
             || !notReplaced(carried, changes).isEmpty()
             || changes.stream().allMatch(rollbacks::covers)
@@ -241,6 +245,11 @@ final class ImageUpdate {
             || candidate(version).isPresent()
         ? Optional.empty()
         : Optional.of(attempt.begin(PatchStep.Kind.UPGRADE));
+  }
+
+  private void plan(List<String> changes) {
+    planned = changes;
+    attempt.plan(changes);
   }
 
   private static List<String> notReplaced(List<String> packages, List<String> changes) {
@@ -287,6 +296,7 @@ final class ImageUpdate {
             .made(attempt::isBoundBy)
             .filter(each -> each.status().state() == ReleaseState.REJECTED)
             .findFirst()
+            .or(() -> history.rejectedWithoutInputs(followed, planned))
             .map(this::rejectedEarlier);
     return ofVersion.isPresent() ? ofVersion : attempt.rejection();
   }

@@ -97,7 +97,7 @@ final class Rollbacks {
     return change.split("[ :]", 2)[0];
   }
 
-  private static long hash(String change) {
+  static long hash(String change) {
     String text = name(change) + change.substring(Math.max(0, change.indexOf(' ')));
     return HexFormat.fromHexDigitsToLong(Attempt.digest(text), 0, 16);
   }
