@@ -121,11 +121,12 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
         () -> new EncryptionCheck(program, job()).problem(hasLibvirt ? virsh : null));
   }
 
-  private NightlySettings job() {
+  private NightlySettings job() throws IOException {
     return new NightlySettings(
-        Path.of(NightlyRun.DEFAULT_JOB),
-        NightlySettings.VARIABLES,
-        program.streams().environment());
+            Path.of(NightlyRun.DEFAULT_JOB),
+            NightlySettings.VARIABLES,
+            program.streams().environment())
+        .withHostStore(program.stores().hostStore());
   }
 
   /** Adds the problem, if there is one, to the store's finding. A failed search adds nothing. */

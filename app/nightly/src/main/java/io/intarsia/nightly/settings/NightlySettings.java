@@ -158,6 +158,14 @@ public final class NightlySettings {
     byVm.clear();
   }
 
+  /** Uses the store of the host's config.toml, if there is one, unless the job names its own. */
+  public NightlySettings withHostStore(@Nullable String hostStore) {
+    if (hostStore != null && !isSet(Key.STORE)) {
+      set(Key.STORE, hostStore, "config.toml");
+    }
+    return this;
+  }
+
   public JobSettings general() {
     return general;
   }

@@ -45,11 +45,7 @@ public final class SettingsDraft {
 
   /** The settings that the job would have. */
   public NightlySettings settings() {
-    NightlySettings settings = withoutHostStore();
-    if (hostStore != null && !settings.isSet(Key.STORE)) {
-      settings.set(Key.STORE, hostStore, "config.toml");
-    }
-    return settings;
+    return withoutHostStore().withHostStore(hostStore);
   }
 
   private NightlySettings withoutHostStore() {

@@ -340,12 +340,10 @@ public final class NightlyCommand extends Subcommand {
 
   private void selectStore(NightlySettings settings) throws IOException {
     String given = program.stores().storeOption();
-    String ofHost =
-        given != null || settings.isSet(Key.STORE) ? null : program.stores().hostStore();
     if (given != null) {
       settings.set(Key.STORE, given, "--store");
-    } else if (ofHost != null) {
-      settings.set(Key.STORE, ofHost, "config.toml");
+    } else if (!settings.isSet(Key.STORE)) {
+      settings.withHostStore(program.stores().hostStore());
     }
   }
 

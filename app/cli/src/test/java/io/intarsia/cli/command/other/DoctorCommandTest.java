@@ -133,6 +133,16 @@ class DoctorCommandTest {
     }
   }
 
+  @Test
+  void checksTheStoreThatTheNightlyJobTakesFromTheHost() throws IOException {
+    try (Mirror other = new Mirror()) {
+      Path config =
+          Files.writeString(home.resolve("config.toml"), "store = '" + other.url("") + "'");
+      assertThat(doctorWith("INTARSIA_HOST_CONFIG", config.toString()))
+          .containsPattern("warning +job .*127\\.0\\.0\\.1");
+    }
+  }
+
   private List<String> files() throws IOException {
     try (Stream<Path> files = Files.walk(home)) {
       return files.map(file -> file + " " + file.toFile().lastModified()).sorted().toList();
