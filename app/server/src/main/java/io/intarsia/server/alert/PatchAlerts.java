@@ -48,7 +48,7 @@ final class PatchAlerts {
         Alert.Kind.PATCHED,
         summary.owner() + " " + summary.run(),
         summary.owner(),
-        "has patched images. " + String.join(" ", sentences),
+        "owns images that were patched. " + String.join(" ", sentences),
         List.of("images"),
         "intarsia show " + first + " --attempt latest");
   }
