@@ -97,6 +97,7 @@ day() (
   mkdir -p "$place" "$HOME"
   trap end_servers EXIT
   must "$program" --store "$place/store" init
+  must "$program" --store "$place/store" config undelete.days 3 # the releases have different defaults
   must "$client" --store "$place/local" init
   must "$client" --store "$place/local" checkin "$work/first.raw" sent --message local
   must "$program" --store "$place/store" user add anna --administrator --password-file "$work/key"
@@ -115,6 +116,7 @@ day() (
   done <<END >"$scratch/answers"
 checkin $work/first.raw web --message one --json
 checkin $work/second.qcow2 web --json
+remove web --keep-hourly 1 --dry-run --json
 checkin --keep-file $work/second.qcow2 kept --json
 checkin --backing web@1 $work/overlay.qcow2 backed --json
 list --json
@@ -151,7 +153,6 @@ unlock web --json
 rename kept other --json
 provenance vm --json
 outdated --json
-remove web --keep-hourly 1 --dry-run --json
 remove web@2 --json
 log --json
 config --json
@@ -171,15 +172,11 @@ restores() {
     cmp "$work/$3" "$work/restored.raw"
 }
 
-# checkpointed STORE MIRROR: the earlier program restores and updates a mirror that has a checkpoint, and this one sees the update
-checkpointed() {
-  local n
-  for n in {1..32}; do "$new" --store "$1" describe web "record $n" || return; done
-  "$new" --store "$1" mirror "$2" && test -s "$2/checkpoint/head.ckpt" &&
-    "$old" --store "$1.back" mirror --restore "$2" && "$old" --store "$1.back" verify &&
-    "$old" --store "$1.back" checkout web@1 "$1.3" && cmp "$work/first.raw" "$1.3" &&
-    "$old" --store "$1.back" checkin "$work/second.raw" later && "$old" --store "$1.back" mirror "$2" &&
-    "$new" --store "$2" checkout later "$1.4" && cmp "$work/second.raw" "$1.4"
+# unharmed STORE: the earlier program cannot read the records of a new version, and neither its repair nor its gc loses anything
+unharmed() {
+  "$old" --store "$1" repair
+  "$old" --store "$1" gc
+  "$new" --store "$1" verify && "$new" --store "$1" checkout web@2 "$1.3" && cmp "$work/written.raw" "$1.3"
 }
 
 # stored OPTION...: a store that the earlier program wrote, made with these options, opens whole
@@ -213,10 +210,8 @@ stored() {
   [ -z "$mirror" ] || {
     check "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
     check "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
-    if [ "$commit" = $last ]; then
-      check "it restores and updates a mirror with a checkpoint${*:+ ($*)}" checkpointed "$store" "$mirror"
-    fi
   }
+  [ "$commit" != $last ] || check "it does no harm to the upgraded store${*:+ ($*)}" unharmed "$store"
   [ -z "$directory" ] || {
     must "$new" --store "$store" mount --live --background "$directory"
     check "its live directory opens" eval "cmp $work/changed.raw $directory/second.raw && diff -r $work/tree $directory/tree"
