@@ -176,7 +176,8 @@ class CockpitIT {
         "intarsia --store \"$1\" --key-file /root/recovery-key checkout retired /root/mirrored.raw",
         MIRROR);
     host.run("cmp /root/mirrored.raw $1", retired.initialContent());
-    host.run("runuser -l vault -c 'intarsia --store store checkout retired pushed.raw'");
+    host.run(
+        "runuser -l vault -c 'intarsia --store store --key-file intarsia.key checkout retired pushed.raw'");
     host.run("cmp /home/vault/pushed.raw $1", retired.initialContent());
 
     retired.virsh("undefine");

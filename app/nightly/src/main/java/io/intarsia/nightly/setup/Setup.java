@@ -178,10 +178,11 @@ public record Setup(
 
   private static List<SshDestination> sshDestinations(NightlySettings settings) throws IOException {
     List<SshDestination> destinations = new ArrayList<>();
+    boolean isEncrypted = StoreSetup.key(settings).isConfigured();
     for (String url : settings.general().push().destinations()) {
       SshAddress address = SshAddress.parse(url);
       if (address != null) {
-        destinations.add(new SshDestination(address, settings.environment()));
+        destinations.add(new SshDestination(address, settings.environment(), isEncrypted));
       }
     }
     return destinations;

@@ -57,7 +57,7 @@ public record SetupReport(
           .put("destination", login.to().address().toString())
           .put("fingerprint", login.fingerprint())
           .put("error", login.error())
-          .put("init", login.to().command("init"))
+          .put("init", login.to().creation())
           .put("authorizedKeys", login.authorizedKey())
           .endObject();
     }
@@ -82,7 +82,7 @@ public record SetupReport(
       text.line().line(login.to().address().toString());
       if (login.authorizedKey() != null) {
         text.line("  As the user on that host, create the store if it is new:")
-            .line("    " + login.to().command("init"))
+            .line("    " + login.to().creation())
             .line("  That user's ~/.ssh/authorized_keys needs this line:")
             .line("    " + login.authorizedKey());
       }

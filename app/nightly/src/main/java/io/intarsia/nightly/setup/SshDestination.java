@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prepares an unattended login. It asks the job's ssh rather than ssh-keyscan, so that aliases and
  * jump hosts apply.
+ *
+ * @param isEncrypted whether the job's store is, so that a plain store would refuse its versions
  */
-record SshDestination(SshAddress address, Map<String, String> environment) {
+record SshDestination(SshAddress address, Map<String, String> environment, boolean isEncrypted) {
+  private static final String KEY_FILE = "~/intarsia.key";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String KNOWN_HOSTS = "userknownhostsfile";
 
@@ -77,9 +80,18 @@ record SshDestination(SshAddress address, Map<String, String> environment) {
         file, separator + key.line() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
+  /** The commands that create the store on its host. They keep the key of any other store there. */
+  String creation() {
+    return isEncrypted
+        ? "[ -e %1$s ] || (umask 077; head -c 32 /dev/urandom >%1$s); %2$s"
+            .formatted(KEY_FILE, command("init --encrypt"))
+        : command("init");
+  }
+
   /** A command of Intarsia for the store, to run on its host. */
-  String command(String words) {
-    return "intarsia --store " + ShellQuoting.of(address.directory()) + " " + words;
+  private String command(String words) {
+    String key = isEncrypted ? " --key-file " + KEY_FILE : "";
+    return "intarsia --store " + ShellQuoting.of(address.directory()) + key + " " + words;
   }
 
   /** The line for authorized_keys. Creates a key if this user has none without a passphrase. */

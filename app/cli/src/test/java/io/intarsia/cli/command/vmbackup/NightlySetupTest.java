@@ -269,5 +269,12 @@ class NightlySetupTest {
     json(set(Map.of("host-key", login.get("fingerprint"))));
     assertThat(home.resolve("known"))
         .hasContent("localhost " + Files.readString(home.resolve("host.pub")));
+
+    JsonNode encrypted =
+        json(set(Map.of("store", home + "/encrypted", "encrypt", true))).at("/ssh/0");
+    assertThat(encrypted.get("init").asString())
+        .endsWith("--key-file ~/intarsia.key init --encrypt");
+    assertThat(encrypted.get("authorizedKeys").asString())
+        .contains("--key-file ~/intarsia.key serve-ssh");
   }
 }
