@@ -97,8 +97,8 @@ class Qcow2OptionsTest {
         overlay);
     Tool.run("qemu-img", "convert", "-O", "raw", overlay, expected);
     Tool.run("qemu-img", "rebase", "-u", "-F", "raw", "-b", "gone.raw", overlay);
-    cli.good("checkin", overlay, "in", "--backing", "disk@1");
-    Stored.assertContentEquals(cli.store(), "in", expected);
+    cli.good("checkin", overlay, "in-" + size, "--backing", "disk@1");
+    Stored.assertContentEquals(cli.store(), "in-" + size, expected);
   }
 
   @Test
