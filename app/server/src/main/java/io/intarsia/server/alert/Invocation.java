@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the store's directory; null for a cluster, or if the user may not know it
  * @param server the server's URL; null if it is unknown
- * @param isPersonal whether the directory belongs to a regular user, who needs no {@code sudo}
+ * @param isPersonal whether the directory belongs to a regular user rather than a system account
  */
 public record Invocation(@Nullable String directory, @Nullable String server, boolean isPersonal) {
   private static final String PROGRAM = "intarsia ";
