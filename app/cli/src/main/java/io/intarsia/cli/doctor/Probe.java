@@ -7,6 +7,7 @@ import io.intarsia.library.host.HostProgram;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -68,7 +69,7 @@ final class Probe {
   }
 
   static String message(Throwable e) {
-    if (e instanceof IOException) {
+    if (e instanceof IOException || e instanceof UncheckedIOException) {
       return Failure.of(e).message();
     }
     return e.getMessage() == null ? e.toString() : e.getMessage();

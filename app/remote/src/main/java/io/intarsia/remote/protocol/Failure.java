@@ -14,11 +14,13 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +72,7 @@ public record Failure(Kind kind, String message) {
 
   public static Failure of(Throwable e) {
     return switch (e) {
+      case UncheckedIOException unchecked -> of(Objects.requireNonNull(unchecked.getCause()));
       case NotAllowedException _ -> new Failure(Kind.FORBIDDEN, text(e));
       case NotFoundException _ -> new Failure(Kind.MISSING, text(e));
       case DamagedVersionException _,

@@ -8,8 +8,12 @@ import io.intarsia.cli.Run;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +93,47 @@ class DoctorCommandTest {
         .containsPattern("warning +cache .*not a directory");
     assertThat(doctor("--store", "http://127.0.0.1:1/?key=hunter2").text())
         .contains("'http://127.0.0.1:1/?***'");
+  }
+
+  @Test
+  void reportsADatabaseWithoutTlsInPlainWords() throws IOException {
+    try (ServerSocket database = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+      Thread.ofVirtual().start(() -> declineTls(database));
+      Path cluster =
+          Files.createFile(
+              home.resolve("cluster.toml"),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.writeString(
+          cluster,
+          """
+          [s3]
+          endpoint = "http://127.0.0.1:1"
+          bucket = "images"
+          access-key = "key"
+          secret-key = "secret"
+          [database]
+          url = "postgresql://127.0.0.1:%d/intarsia?sslmode=require"
+          user = "intarsia"
+          password = "password"
+          [local]
+          directory = "%s/node"
+          """
+              .formatted(database.getLocalPort(), home));
+      assertThat(doctor("--store", cluster.toString()).text())
+          .containsPattern("failed +store +database error: .*needs TLS");
+    }
+  }
+
+  /** Answers each SSLRequest of the PostgreSQL protocol with N, until the socket is closed. */
+  private static void declineTls(ServerSocket database) {
+    while (!database.isClosed()) {
+      try (Socket client = database.accept()) {
+        client.getInputStream().readNBytes(8);
+        client.getOutputStream().write('N');
+      } catch (IOException e) {
+        // The client or the test has ended.
+      }
+    }
   }
 
   @Test
