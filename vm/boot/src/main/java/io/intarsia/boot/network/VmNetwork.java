@@ -2,6 +2,7 @@ package io.intarsia.boot.network;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -9,10 +10,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
@@ -120,18 +119,17 @@ public final class VmNetwork implements GuestNetwork {
     script.append("{ echo 0 >/proc/sys/net/ipv6/conf/eth0/accept_dad; } 2>/dev/null || true\n");
     Slirp.SETUP.lines().forEach(line -> script.append("ip " + line + "\n"));
     Slirp.SETUP6.lines().forEach(line -> script.append("ip -6 " + line + " 2>/dev/null || true\n"));
-    Set<Integer> ports = new HashSet<>();
-    routes
-        .loopback()
-        .forEach((service, route) -> {
-          if (ports.add(service.getPort())) {
-            script.append(
-                "(busybox nc -ll -p %s -e busybox nc %s %s </dev/null >/dev/null 2>&1 &)\n"
-                    .formatted(
-                        service.getPort(), route.getAddress().getHostAddress(), route.getPort()));
-          }
-        });
+    routes.loopback().forEach((service, route) -> script.append(relay(service, route)));
     return script.toString();
+  }
+
+  /** BusyBox has two builds of {@code nc}. Only one has {@code -s}; the other takes an operand. */
+  private static String relay(InetSocketAddress service, InetSocketAddress route) {
+    String listen = "busybox nc -ll -p " + service.getPort();
+    String address = service.getAddress().getHostAddress();
+    String connect = "busybox nc " + route.getAddress().getHostAddress() + " " + route.getPort();
+    return "({ %s -s %s -e %s || %s %s -e %s; } </dev/null >/dev/null 2>&1 &)\n"
+        .formatted(listen, address, connect, listen, address, connect);
   }
 
   @Override

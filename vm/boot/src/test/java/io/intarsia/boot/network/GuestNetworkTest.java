@@ -56,6 +56,9 @@ class GuestNetworkTest {
       169.254.77.7:7000 refused
       127.0.0.1:7001 reached
       10.0.2.2:7001 reached
+      127.0.1.1:7001 refused
+      127.0.1.1:7002 reached
+      [::1]:7004 reached
       169.254.77.7:7001 refused
       169.254.77.7:7003 reached
       10.0.2.2:7003 refused
@@ -127,7 +130,7 @@ class GuestNetworkTest {
             words("unshare --net"),
             """
             nsenter --target 1 --net ip link set eth0 netns $$; busybox sh -e setup
-            until ss -Htl sport 7001 | grep -q .; do sleep 0.05; done
+            until [ "$(ss -Htl | wc -l)" -ge 3 ]; do sleep 0.05; done
             """);
       }
     }
