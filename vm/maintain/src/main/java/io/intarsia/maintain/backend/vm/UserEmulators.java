@@ -10,10 +10,19 @@ import java.util.Map;
 
 /** Gives the VM the host's qemu-user, so that it runs the programs of another architecture. */
 final class UserEmulators {
+  /** The field is read as little-endian, which swaps the bytes of a big-endian machine's number. */
   private static final Map<Integer, String> BY_ELF_MACHINE =
-      Map.of(
-          0x03, "i386", 0x15, "ppc64le", 0x16, "s390x", 0x28, "arm", 0x3E, "x86_64", 0xB7,
-          "aarch64", 0xF3, "riscv64");
+      Map.ofEntries(
+          Map.entry(0x03, "i386"),
+          Map.entry(0x15, "ppc64le"),
+          Map.entry(0x28, "arm"),
+          Map.entry(0x3E, "x86_64"),
+          Map.entry(0xB7, "aarch64"),
+          Map.entry(0xF3, "riscv64"),
+          Map.entry(0x102, "loongarch64"),
+          Map.entry(0x1500, "ppc64"),
+          Map.entry(0x1600, "s390x"));
+
   private static final String REGISTRY = "/proc/sys/fs/binfmt_misc";
   private static final int INTERPRETER_FIELD = 6;
 
