@@ -315,14 +315,14 @@ class EditTest {
 
   @Test
   void reportsForeignArchitecture() {
-    assumeFalse(Files.exists(Path.of("/proc/sys/fs/binfmt_misc/qemu-aarch64")), "runs them");
     Path tree = directory.resolve("arm64.tree");
+    // The shell is a relocatable file, so no emulator that the host may have accepts it.
     Tool.script(
         directory,
         """
         mkdir -p TREE/etc TREE/proc TREE/sys TREE/dev TREE/run TREE/bin
         echo NAME=test > TREE/etc/os-release
-        { printf '\\177ELF\\2\\1\\1\\0\\0\\0\\0\\0\\0\\0\\0\\0\\2\\0\\267'; head -c 99 /dev/zero; } > TREE/bin/sh
+        { printf '\\177ELF\\2\\1\\1\\0\\0\\0\\0\\0\\0\\0\\0\\0\\1\\0\\267'; head -c 99 /dev/zero; } > TREE/bin/sh
         chmod 755 TREE/bin/sh
         """
             .replace("TREE", tree.toString()));
