@@ -4,10 +4,12 @@ import io.intarsia.bytes.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lines with binary data between them. Reading it as a stream yields the current line, without its
- * terminator.
+ * terminator. After a failure of the underlying stream, the position in it is unknown, so every
+ * later read from it fails in the same way.
  */
 final class LineInput extends BulkInputStream {
   private static final int BUFFER_BYTES = 1 << 16;
@@ -19,6 +21,7 @@ final class LineInput extends BulkInputStream {
   private int end;
   private boolean lineEnded = true;
   private long lineBytes;
+  private @Nullable IOException failure;
 
   /**
    * @param maxLineBytes the maximum line length in bytes
@@ -39,9 +42,21 @@ final class LineInput extends BulkInputStream {
   }
 
   private boolean fill() throws IOException {
+    end = Math.max(0, receive(buffer, 0, buffer.length));
     position = 0;
-    end = Math.max(0, in.read(buffer, 0, buffer.length));
     return end > 0;
+  }
+
+  private int receive(byte[] target, int offset, int length) throws IOException {
+    if (failure != null) {
+      throw failure;
+    }
+    try {
+      return in.read(target, offset, length);
+    } catch (IOException e) {
+      failure = e;
+      throw e;
+    }
   }
 
   @Override
@@ -75,8 +90,12 @@ final class LineInput extends BulkInputStream {
     int buffered = Math.min(length, end - position);
     System.arraycopy(buffer, position, target, offset, buffered);
     position += buffered;
-    if (in.readNBytes(target, offset + buffered, length - buffered) < length - buffered) {
-      throw new EOFException("the connection closed in the middle of a data block");
+    for (int done = buffered; done < length; ) {
+      int n = receive(target, offset + done, length - done);
+      if (n < 0) {
+        throw new EOFException("the connection closed in the middle of a data block");
+      }
+      done += n;
     }
   }
 }

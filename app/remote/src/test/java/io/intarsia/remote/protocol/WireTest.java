@@ -3,6 +3,7 @@ package io.intarsia.remote.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
@@ -10,6 +11,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchQuery;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
@@ -92,6 +94,36 @@ class WireTest {
             MAX_MESSAGE_BYTES);
     wire.next();
     return wire;
+  }
+
+  /** The client retries the read only if it sees the failure of the connection itself. */
+  @Test
+  void aFailedConnectionEndsAReadOfSeveralReplies() throws IOException {
+    ByteArrayOutputStream replies = new ByteArrayOutputStream();
+    Wire server = new Wire(InputStream.nullInputStream(), replies, MAX_MESSAGE_BYTES);
+    server.compressWhen(() -> true);
+    server.send(OfferedFiles.FILE, new OfferedFiles.Descriptor(0, 4 * Wire.MAX_DATA, "disk"));
+    server.sendData(new byte[4096], 0, 4096);
+    server.flush();
+    IOException lost = new IOException("the server has abandoned the call");
+    InputStream connection =
+        new FilterInputStream(new ByteArrayInputStream(replies.toByteArray())) {
+          private boolean hasFailed;
+
+          @Override
+          public int read(byte[] target, int offset, int length) throws IOException {
+            if (in.available() == 0 && !hasFailed) {
+              hasFailed = true;
+              throw lost;
+            }
+            return in.read(target, offset, length);
+          }
+        };
+    Wire client = new Wire(connection, new ByteArrayOutputStream(), MAX_MESSAGE_BYTES);
+    ByteSource disk = new RemoteFiles(client).disk(() -> {});
+    assertThat(disk.read(0, 4096)).containsOnly(0);
+    assertThatThrownBy(() -> disk.read(4096, 3 * Wire.MAX_DATA)).isSameAs(lost);
+    assertThatThrownBy(() -> disk.read(4096, 4096)).isSameAs(lost);
   }
 
   /** Each version derives from the previous one, so the tree grows deeper with every version. */
