@@ -94,7 +94,9 @@ public final class Cli {
     while (command < words.size() - 1 && words.get(command).startsWith("-")) {
       command++;
     }
-    if (backend != null && opensSystem(words.subList(command, words.size()))) {
+    if (backend != null
+        && !words.contains("--backend")
+        && opensSystem(words.subList(command, words.size()))) {
       words.add(command + 1, "--backend=" + backend);
     }
     return words;
@@ -102,6 +104,7 @@ public final class Cli {
 
   private static boolean opensSystem(List<String> command) {
     return !command.isEmpty()
+        && !command.contains("--save")
         && (List.of("edit", "put", "rebase", "patch").contains(command.getFirst())
             || (command.getFirst().equals("mount") && command.contains("--rw")));
   }
