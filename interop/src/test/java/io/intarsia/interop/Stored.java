@@ -90,11 +90,11 @@ public final class Stored {
     return HexFormat.of().formatHex(MessageDigests.sha256().digest(out.toByteArray()));
   }
 
-  /** Checks an image in and out, and asserts that it is identical. */
+  /** Checks an image in, and asserts that this version, which may be a candidate, is identical. */
   public static CheckInResult assertRoundTrip(Path store, Path image, String name)
       throws IOException {
     CheckInResult result = checkIn(store, image, name);
-    assertContentEquals(store, name, image);
+    assertContentEquals(store, name + "@" + result.version(), image);
     return result;
   }
 
