@@ -98,7 +98,9 @@ class GuestNetworkTest {
   static final class Host {
     private static final NetworkAccess ACCESS =
         new NetworkAccess(
-            Stream.of("127.0.0.1:7001", "169.254.77.7:7003").map(AllowedAddress::parse).toList(),
+            Stream.of("127.0.0.1:7001", "127.0.0.1:7002", "169.254.77.7:7003")
+                .map(AllowedAddress::parse)
+                .toList(),
             Map.of(
                 "http_proxy",
                 "http://me:p@ss@127.0.1.1:7002/",
@@ -130,7 +132,7 @@ class GuestNetworkTest {
             words("unshare --net"),
             """
             nsenter --target 1 --net ip link set eth0 netns $$; busybox sh -e setup
-            until [ "$(ss -Htl | wc -l)" -ge 3 ]; do sleep 0.05; done
+            until [ "$(ss -Htl | wc -l)" -ge 4 ]; do sleep 0.05; done
             """);
       }
     }
