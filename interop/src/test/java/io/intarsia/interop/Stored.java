@@ -90,7 +90,7 @@ public final class Stored {
     return HexFormat.of().formatHex(MessageDigests.sha256().digest(out.toByteArray()));
   }
 
-  /** Checks an image in, and asserts that this version, which may be a candidate, is identical. */
+  /** Checks an image in and asserts that the new version, which may be a candidate, matches it. */
   public static CheckInResult assertRoundTrip(Path store, Path image, String name)
       throws IOException {
     CheckInResult result = checkIn(store, image, name);

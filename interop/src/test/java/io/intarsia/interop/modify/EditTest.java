@@ -316,7 +316,7 @@ class EditTest {
   @Test
   void reportsForeignArchitecture() {
     Path tree = directory.resolve("arm64.tree");
-    // The shell is a relocatable file, so no emulator that the host may have accepts it.
+    // The shell is a relocatable object, not an executable, so no emulator on the host accepts it.
     Tool.script(
         directory,
         """

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lines with binary data between them. Reading it as a stream yields the current line, without its
- * terminator. After a failure of the underlying stream, the position in it is unknown, so every
- * later read from it fails in the same way.
+ * terminator. Once the underlying stream fails, its position is unknown, so later reads rethrow the
+ * same exception.
  */
 final class LineInput extends BulkInputStream {
   private static final int BUFFER_BYTES = 1 << 16;

@@ -96,7 +96,7 @@ class WireTest {
     return wire;
   }
 
-  /** The client retries the read only if it sees the failure of the connection itself. */
+  /** The client retries a read only if it sees the original connection failure. */
   @Test
   void aFailedConnectionEndsAReadOfSeveralReplies() throws IOException {
     ByteArrayOutputStream replies = new ByteArrayOutputStream();

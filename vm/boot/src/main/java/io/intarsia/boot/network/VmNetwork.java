@@ -123,7 +123,7 @@ public final class VmNetwork implements GuestNetwork {
     return script.toString();
   }
 
-  /** BusyBox has two builds of {@code nc}. Only one has {@code -s}; the other takes an operand. */
+  /** One variant of BusyBox's nc takes the listen address with -s, the other as an operand. */
   private static String relay(InetSocketAddress service, InetSocketAddress route) {
     String listen = "busybox nc -ll -p " + service.getPort();
     String address = service.getAddress().getHostAddress();

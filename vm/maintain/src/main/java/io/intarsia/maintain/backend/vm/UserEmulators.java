@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Gives the VM the host's qemu-user, so that it runs the programs of another architecture. */
 final class UserEmulators {
-  /** The field is read as little-endian, which swaps the bytes of a big-endian machine's number. */
+  /** {@code e_machine} is read as little-endian, so big-endian machines have byte-swapped keys. */
   private static final Map<Integer, String> BY_ELF_MACHINE =
       Map.ofEntries(
           Map.entry(0x03, "i386"),
