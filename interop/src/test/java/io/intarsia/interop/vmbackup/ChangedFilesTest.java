@@ -59,6 +59,9 @@ class ChangedFilesTest {
   private static final int ROUNDS = Boolean.getBoolean("intarsia.long") ? 24 : 4;
   private static final int BLOCK = 4096;
 
+  /** Files accumulate with each round. */
+  private static final String DISK_SIZE = (40 + 6 * ROUNDS) + "M";
+
   @TempDir Path directory = Path.of("");
   private Path store = Path.of("");
   private Random random = new Random(SEED);
@@ -94,7 +97,7 @@ class ChangedFilesTest {
   void keepsUnchangedFilesAndStoresTheSameTree(String type, String format) throws IOException {
     random = new Random(SEED + format.hashCode());
     Path disk = directory.resolve("disk");
-    Tool.script(directory, "truncate -s 64M disk; " + format + " disk");
+    Tool.script(directory, "truncate -s " + DISK_SIZE + " disk; " + format + " disk");
     Path before = change(type, disk, 25, false);
     String base = Stored.checkIn(store, before, "image").id();
     for (int round = 0; round < ROUNDS; round++) {
@@ -140,7 +143,8 @@ class ChangedFilesTest {
   @ParameterizedTest
   @CsvSource({"ext4, mke2fs -q -t ext4 -b 4096", "xfs, mkfs.xfs -q --unsupported"})
   void growingJournalGivesTheSameTree(String type, String format) throws IOException {
-    Tool.script(directory, "truncate -s 64M live; " + format + " live; cp live before");
+    Tool.script(
+        directory, "truncate -s " + DISK_SIZE + " live; " + format + " live; cp live before");
     String base = Stored.checkIn(store, directory.resolve("before"), "image").id();
     Kernel.mounted(
         directory.resolve("live"),
