@@ -1,5 +1,6 @@
 package io.intarsia.interop.modify;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.PatchOption;
@@ -67,6 +68,24 @@ class PatchCommandTest {
         .containsExactly(results);
     assertThat(outcome.status()).isEqualTo(status);
     return outcomes;
+  }
+
+  @Test
+  void aFileThatTheBaseDeletedStaysDeletedWhenTheImageIsUpdatedAlone() {
+    mirror.publishWith("echo 1 >opt/setuid", "app", "1");
+    cli.good("checkin", mirror.disk("base", "rm opt/setuid", "app_1"), "base");
+    cli.good("edit", "base", "--as", "web", "--", "touch", "etc/web");
+    mirror.publishWith("echo 2 >opt/setuid", "app", "2");
+    patch(0, "--derived-from base --no-boot", "released", "released");
+    String list = ":/var/lib/dpkg/info/app.list";
+    assertThat(new String(cli.good("cat", "web" + list), UTF_8).lines())
+        .containsExactlyInAnyOrderElementsOf(
+            new String(cli.good("cat", "base" + list), UTF_8).lines().toList());
+
+    mirror.publishWith("echo 3 >opt/setuid", "app", "3");
+    patch(0, "web --no-boot", "released");
+    assertThat(cli.good("ls", "web:/opt")).asString().contains("app").doesNotContain("setuid");
+    assertThat(AptMirror.installed(cli, "web")).contains("app 3");
   }
 
   @Test

@@ -150,6 +150,8 @@ final class DebArchive {
 
   private void writeFiles(DpkgPackage pkg, OutputStream out) throws IOException {
     TarArchiveOutputStream tar = tar(out);
+    tar.putArchiveEntry(new TarArchiveEntry("./"));
+    tar.closeArchiveEntry();
     Map<SystemFiles.LinkedFile, String> written = new HashMap<>();
     for (Map.Entry<String, String> location : database.fileLocations(pkg).entrySet()) {
       TreeEntry file = files.find(location.getValue());

@@ -3,6 +3,7 @@ package io.intarsia.maintain.rebase.dpkg;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.packages.PackageBuild;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -111,10 +112,26 @@ public final class DpkgDatabase {
     return automatic.contains(key);
   }
 
+  /** The path of a package's file list. */
+  String fileList(DpkgPackage pkg) throws IOException {
+    return INFO + "/" + infoFilePrefix(pkg) + ".list";
+  }
+
+  /** The paths in a package's file list whose files were deleted or never unpacked. */
+  List<String> missingFiles(DpkgPackage pkg) throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (Map.Entry<String, String> location : fileLocations(pkg).entrySet()) {
+      if (files.find(location.getValue()) == null && !pkg.isObsolete(location.getKey())) {
+        missing.add(location.getKey());
+      }
+    }
+    return missing;
+  }
+
   /** Maps the paths in a package's file list to their actual locations. */
   Map<String, String> fileLocations(DpkgPackage pkg) throws IOException {
     Map<String, String> fileLocations = new LinkedHashMap<>();
-    for (String path : files.read(INFO + "/" + infoFilePrefix(pkg) + ".list").split("\n", -1)) {
+    for (String path : files.read(fileList(pkg)).split("\n", -1)) {
       if (path.startsWith("/") && path.length() > 2) {
         Diversion diversion = diversions.get(path);
         fileLocations.put(

@@ -2,6 +2,7 @@ package io.intarsia.maintain.rebase.dpkg;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.cache.Downloads;
 import io.intarsia.maintain.rebase.dpkg.DpkgDatabase.Diversion;
 import io.intarsia.maintain.rebase.files.SystemFiles;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,7 @@ public final class DpkgUpgrade implements PackageUpgrade {
   private static final int STATUS_NO_LISTS = 4;
   private static final int STATUS_CONFLICT = 5;
   private static final int STATUS_NEEDS_SOURCES = 6;
+  private static final int MAX_LIST_BYTES = 64 << 20;
 
   /** A line of apt's plan: what it does, the package, its old version, and the new one. */
   private static final Pattern STEP =
@@ -106,7 +109,37 @@ public final class DpkgUpgrade implements PackageUpgrade {
       if (status == STATUS_NEEDS_SOURCES) {
         status = upgradeOnline(directory, progress);
       }
-      return changes(status, directory, failure);
+      List<PackageChange> changes = changes(status, directory, failure);
+      if (!options.dryRun()) {
+        for (PackageChange each : changes) {
+          listMissingFiles(each, mounted.files());
+        }
+      }
+      return changes;
+    }
+  }
+
+  /**
+   * A repacked package lacks the files that the base has deleted. They must stay in its file list,
+   * or the next update would take them for new files and bring them back.
+   */
+  private void listMissingFiles(PackageChange change, ImageFiles files) throws IOException {
+    DpkgDatabase base = choice.theirs();
+    DpkgPackage pkg = base.installed(change.name());
+    if (pkg == null || !pkg.version().equals(change.to())) {
+      return;
+    }
+    List<String> missing = base.missingFiles(pkg);
+    if (missing.isEmpty()) {
+      return;
+    }
+    String list = files.resolve(base.fileList(pkg));
+    String listed = files.read(list, MAX_LIST_BYTES);
+    if (listed != null) {
+      Set<String> paths = new LinkedHashSet<>(List.of(listed.split("\n", -1)));
+      paths.addAll(missing);
+      paths.remove("");
+      files.write(list, String.join("\n", paths) + "\n", 0644);
     }
   }
 
