@@ -22,7 +22,8 @@ phase() {
   echo "check: starting the phase '$1'"
   timed "$@" >"$work/$1.log" 2>&1 </dev/null
   [ -e "$work/$1.failed" ] || return 0
-  { grep -E '^\[ERROR\]|^\[WARNING\] .*\.java' "$work/$1.log" || cat "$work/$1.log"; } | tail -n 60
+  grep -B 20 -A 1000 '^Full thread dump' "$work/$1.log" ||
+    { grep -E '^\[ERROR\]|^\[WARNING\] .*\.java' "$work/$1.log" || cat "$work/$1.log"; } | tail -n 60
   echo "check: the phase '$1' FAILED; the full log is in $work/$1.log"
 } >&2
 

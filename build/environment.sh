@@ -18,8 +18,9 @@ jvm_count() {
   awk -v count=$(($(nproc) + $1)) '/^MemTotal/ { while (count > 8 || count > 2 && count * 2e6 > $2) count--; print count }' /proc/meminfo
 }
 
+# Compiling takes a few minutes. If Maven hangs, SIGQUIT makes it print its threads before it is killed.
 maven() {
-  mvn -B -ntp "$@" </dev/null
+  timeout --foreground --verbose -s QUIT -k 10 30m mvn -B -ntp "$@" </dev/null
 }
 
 set_test_environment() {
