@@ -41,7 +41,7 @@ final class Page implements AutoCloseable {
             + Chromium.BINARY
             + " \"$@\"\n");
     Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-    driver = Chromium.start(launcher, "--remote-debugging-pipe");
+    driver = Chromium.start(launcher, List.of(LogType.BROWSER), "--remote-debugging-pipe");
     layouts = new Layouts(driver);
   }
 

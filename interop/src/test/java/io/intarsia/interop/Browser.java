@@ -12,6 +12,8 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Headless Chromium with a phone-sized viewport. */
 public final class Browser implements AutoCloseable {
@@ -21,21 +23,24 @@ public final class Browser implements AutoCloseable {
 
   private final ChromeDriver driver;
   private final String server;
+  private boolean willReload;
 
   /**
    * @param server its address, without a slash at the end
    */
   public Browser(String server) {
     this.server = server;
-    driver = Chromium.start(Chromium.BINARY);
+    driver = Chromium.start(Chromium.BINARY, List.of(LogType.BROWSER, LogType.PERFORMANCE));
     driver.manage().timeouts().scriptTimeout(TIMEOUT.multipliedBy(2));
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
   }
 
+  /** Opens the page, and waits until it no longer reloads itself. */
   public void open(String address) {
     driver.get(address.startsWith("http") ? address : server + address);
+    await("");
   }
 
   /** The path and query of the present page. */
@@ -137,18 +142,34 @@ public final class Browser implements AutoCloseable {
     await(expected);
   }
 
-  /** Waits until the page contains the text. */
+  /** Waits until the page contains the text, and no longer reloads itself. */
   public void await(String text) {
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!hasText(text)) {
+    while (!hasText(text) || willReload()) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("'" + text + "' is not at " + path() + ":\n" + text());
+        String fault = hasText(text) ? "the page still reloads" : "'" + text + "' is not";
+        throw new AssertionError(fault + " at " + path() + ":\n" + text());
       }
       sleep();
     }
   }
 
-  public boolean hasText(String text) {
+  /**
+   * Whether the latest page came with a Refresh header, as it does while the server is still
+   * computing a part of it. A reload would discard the focus, typed text and located elements.
+   */
+  private boolean willReload() {
+    for (LogEntry entry : driver.manage().logs().get(LogType.PERFORMANCE)) {
+      JsonNode event = JsonMapper.shared().readTree(entry.getMessage()).path("message");
+      if (event.path("method").asString().equals("Network.responseReceived")
+          && event.at("/params/type").asString().equals("Document")) {
+        willReload = event.at("/params/response/headers").has("Refresh");
+      }
+    }
+    return willReload;
+  }
+
+  private boolean hasText(String text) {
     return text().contains(text);
   }
 

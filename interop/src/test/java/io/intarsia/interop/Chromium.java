@@ -2,6 +2,7 @@ package io.intarsia.interop;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -10,13 +11,16 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** Starts headless Chromium, and records its console. */
+/** Starts headless Chromium. */
 public final class Chromium {
   public static final Path BINARY = Path.of("/usr/bin/chromium");
 
   private Chromium() {}
 
-  public static ChromeDriver start(Path binary, String... arguments) {
+  /**
+   * @param logTypes the logs to record, from {@link LogType}
+   */
+  public static ChromeDriver start(Path binary, List<String> logTypes, String... arguments) {
     ChromeOptions options = new ChromeOptions();
     options.setBinary(binary.toFile());
     options.addArguments(
@@ -37,7 +41,7 @@ public final class Chromium {
         "--no-first-run");
     options.addArguments(arguments);
     LoggingPreferences logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.ALL);
+    logTypes.forEach(type -> logs.enable(type, Level.ALL));
     options.setCapability("goog:loggingPrefs", logs);
     return new ChromeDriver(
         new ChromeDriverService.Builder()

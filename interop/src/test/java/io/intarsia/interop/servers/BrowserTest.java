@@ -212,9 +212,6 @@ class BrowserTest {
 
   @Test
   void navigatesFromImageToFilesByKeyboard() {
-    do {
-      browser.open("/images"); // it reloads, and loses the focus, until all systems are known
-    } while (browser.hasText("detecting"));
     browser.open("/");
     browser.await("Recent activity");
     browser.follow("Images", "in all");

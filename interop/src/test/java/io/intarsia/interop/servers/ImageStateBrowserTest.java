@@ -300,9 +300,7 @@ class ImageStateBrowserTest {
             "cloud: public",
             "OpenStack offers good@1")
         .forEach((mark, detail) -> {
-          do {
-            browser.open("/images");
-          } while (browser.hasText("detecting"));
+          browser.open("/images");
           browser.click(mark);
           see(detail);
         });
