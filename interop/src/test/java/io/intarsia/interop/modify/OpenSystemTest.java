@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -310,6 +311,66 @@ class OpenSystemTest {
     Tool.script(directory, "unshare --mount --propagation slave sh -e script");
 
     assertThat(directory.resolve("errors")).content().contains("not all changes", "No space left");
+  }
+
+  /** Damages metadata that only a change needs: free inodes, free space or checksums. */
+  private void checkInDamaged(String type) {
+    Tool.script(
+        directory,
+        "head -c 12M /dev/urandom >tree/large; truncate -s 300M disk\n"
+            + switch (type) {
+              case "ext4" ->
+                  """
+                  mke2fs -q -t ext4 -O metadata_csum -d tree disk
+                  printf '%s\\n' 'set_bg 0 inode_bitmap_csum 1' 'set_bg 0 checksum calc' | debugfs -w disk
+                  """;
+              case "xfs" ->
+                  """
+                  mkfs.xfs -q disk; mkdir filled; mount -o loop disk filled; cp -a tree/. filled; umount filled
+                  for group in 0 1 2 3; do xfs_db -x -c "agf $group" -c 'addr cntroot' -c 'write -c magic 0' disk; done
+                  """;
+              default ->
+                  """
+                  mkfs.btrfs -q -n 4096 -m single -r tree disk
+                  leaf=$(btrfs inspect-internal dump-tree -t csum disk | awk '$1 == "leaf" && $3 == "items" && ++n == 2 { print $2 }')
+                  offset=$(btrfs-map-logical -l $leaf disk | awk '{ print $6; exit }')
+                  echo damage | dd of=disk bs=1 seek=$((offset + 2000)) conv=notrunc
+                  """;
+            });
+    cli.good("checkin", directory.resolve("disk"), "base");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"btrfs, vm, BTRFS", "ext4, host, EXT4-fs", "xfs, host, XFS"})
+  void aFileSystemThatHasFailedGivesNoVersion(String type, String backend, String driver) {
+    checkInDamaged(type);
+    String careless = "echo new >etc/motd; rm large; sync -f etc; true";
+
+    Cli.Outcome edit = cli.withBackend(backend).run("edit", "base", "--", "sh", "-c", careless);
+
+    assertThat(edit.status()).as(edit.err()).isEqualTo(1);
+    assertThat(edit.err())
+        .containsPattern(
+            "the %s file system on \\S+ has failed.*kernel: %s".formatted(type, driver));
+    assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  @Test
+  void aWritableMountWhoseFileSystemHasFailedCannotBeCommitted() throws IOException {
+    checkInDamaged("ext4");
+    String script =
+        """
+        mkdir point; $0 -q mount base point --rw --background
+        touch point/new || true
+        ! $0 umount point && ! mountpoint -q point
+        """;
+
+    Tool.script(
+        directory, script.replace("$0", Cli.program(directory) + " --store " + cli.store()));
+
+    cli.refused("kernel: EXT4-fs", "commit", "base", "base");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+    cli.good("discard", "base");
   }
 
   /** Its own FUSE device spares the test from depending on the mode of the host's. */

@@ -37,6 +37,9 @@ final class Commit {
       throws IOException {
     LayerStack disk = sealed.disk();
     LiveRecord live = sealed.live();
+    new LiveDirectory(library.directory())
+        .failureMark(live)
+        .requireAbsent(live.name(), LiveSeal.of(library));
     if (disk.nextChanged(0) >= disk.size() && !live.hasAutomaticCommit()) {
       return null;
     }
@@ -106,7 +109,8 @@ final class Commit {
         : result.withNote(
             "another host took over '"
                 + name
-                + "'; this version contains the data written on this host, which was kept as the live image '"
+                + "'; this version contains the data written on this host, which was kept as the"
+                + " live image '"
                 + live.name()
                 + "'");
   }

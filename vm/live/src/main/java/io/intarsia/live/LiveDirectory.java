@@ -53,6 +53,10 @@ final class LiveDirectory {
     return new EditMark(of(live));
   }
 
+  FailureMark failureMark(LiveRecord live) {
+    return new FailureMark(of(live));
+  }
+
   /** False if the overlay was deleted. */
   boolean exists(LiveRecord live) {
     return Files.exists(of(live));

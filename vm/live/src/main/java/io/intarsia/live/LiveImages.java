@@ -279,6 +279,7 @@ public final class LiveImages implements LiveService {
     LiveRecord live = records().find(name);
     edited.add(live.id());
     try (SharedDisk disk = (SharedDisk) open(name)) {
+      directory.failureMark(live).requireAbsent(name, LiveSeal.of(library));
       EditMark mark = directory.editMark(live);
       VersionTrust trust = mark.read(LiveSeal.of(library));
       if (trust == null) {
@@ -293,6 +294,15 @@ public final class LiveImages implements LiveService {
       }
       mark.write(trust.and(commands), LiveSeal.of(library));
     }
+  }
+
+  /**
+   * Records that an edit has lost changes. The live image cannot be edited or committed until it is
+   * opened for something else, such as a guest that repairs it.
+   */
+  public void failEdit(String name, String reason) throws IOException {
+    LiveRecord live = records().find(name);
+    directory.failureMark(live).write(reason, LiveSeal.of(library));
   }
 
   /** Registers an action that flushes cached writes before each commit of an open live image. */
@@ -416,6 +426,7 @@ public final class LiveImages implements LiveService {
       check.accept(live);
       if (!edited.contains(live.id())) {
         directory.editMark(live).delete();
+        directory.failureMark(live).delete();
       }
     } catch (IOException | RuntimeException e) {
       image.leave();

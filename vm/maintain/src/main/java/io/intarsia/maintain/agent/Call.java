@@ -35,6 +35,7 @@ public enum Call {
   MOUNT,
   UMOUNT,
   HAS_CHANGED_FILE,
+  KERNEL_WARNINGS,
   WRITE_SETTING,
   SET_CLOCK
 }

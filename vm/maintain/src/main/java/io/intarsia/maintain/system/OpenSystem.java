@@ -34,6 +34,7 @@ public final class OpenSystem implements AutoCloseable {
   private static final Duration INTERACTIVE_TIMEOUT = Duration.ofDays(365);
 
   private final Backend backend;
+  private final LiveDisk disk;
   private final PartUsage usage;
   private final SystemMounts mounts;
   private final Chroot chroot;
@@ -48,14 +49,15 @@ public final class OpenSystem implements AutoCloseable {
 
   private OpenSystem(
       Backend backend,
-      PartUsage usage,
+      LiveDisk disk,
       SystemMounts mounts,
       Chroot chroot,
       List<Unexamined> unexamined,
       Sharing sharing) {
     this.sharing = sharing;
     this.backend = backend;
-    this.usage = usage;
+    this.disk = disk;
+    this.usage = disk.usage();
     this.mounts = mounts;
     this.chroot = chroot;
     this.unexamined = unexamined;
@@ -71,7 +73,7 @@ public final class OpenSystem implements AutoCloseable {
       List<Unexamined> unexamined,
       Sharing sharing)
       throws IOException {
-    OpenSystem system = new OpenSystem(backend, disk.usage(), mounts, chroot, unexamined, sharing);
+    OpenSystem system = new OpenSystem(backend, disk, mounts, chroot, unexamined, sharing);
     try {
       mounts.mount(version);
       mounts.sync();
@@ -81,6 +83,8 @@ public final class OpenSystem implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       try (system) {
         throw e;
+      } finally {
+        mounts.requireSound();
       }
     }
   }
@@ -196,13 +200,27 @@ public final class OpenSystem implements AutoCloseable {
     return usage.writes() != initialWrites;
   }
 
-  /** Throws if a write has failed. Unmounting writes too, so call this after {@link #close}. */
+  /**
+   * Throws if a write or a file system has failed, and keeps the live image from being committed.
+   * Unmounting writes too, so call this after {@link #close}.
+   */
   public void requireNoLostWrites() throws LibraryException {
     if (usage.hasMaskedCredential()) {
       throw new BadChangeException(
-          "a program has copied a password or key from a bind into the image, so no version was created; write such copies to /run");
+          "a program has copied a password or key from a bind into the image, so no version was"
+              + " created; write such copies to /run");
     }
-    usage.requireNoLostWrites();
+    try {
+      usage.requireNoLostWrites(); // first, because it makes file systems fail
+      mounts.requireSound();
+    } catch (LibraryException loss) {
+      try {
+        disk.images().failEdit(disk.live(), String.valueOf(loss.getMessage()));
+      } catch (IOException e) {
+        loss.addSuppressed(e);
+      }
+      throw loss;
+    }
   }
 
   /** Throws {@link BadChangeException} if the boot menu worked when mounted and no longer does. */

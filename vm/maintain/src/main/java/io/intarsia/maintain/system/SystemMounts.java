@@ -23,6 +23,7 @@ import io.intarsia.maintain.disk.BindMount;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.maintain.disk.Part;
 import io.intarsia.maintain.disk.SystemParts;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,11 @@ final class SystemMounts {
   private final boolean isTemporary;
   private final ImageFiles own;
   private final ImageFiles files;
+  private final FileSystemHealth health;
+
+  /** The parts that were mounted read-write, by directory. */
+  private final Map<String, Part> writable = new LinkedHashMap<>();
+
   private final List<Mounted> mounted = new ArrayList<>();
   private final Set<String> mountPoints = new HashSet<>();
   private final List<Fstab.Line> unavailable = new ArrayList<>();
@@ -68,6 +74,7 @@ final class SystemMounts {
     this.plan = plan;
     this.own = backend.agent().ownFiles();
     this.files = backend.agent().filesBelow(backend.root());
+    this.health = new FileSystemHealth(backend, files);
   }
 
   ImageFiles files() {
@@ -92,6 +99,7 @@ final class SystemMounts {
   }
 
   void mount(StoredVersion version) throws IOException {
+    health.begin();
     mount(plan.root(), "", plan.subvolume());
     if (!plan.isSystem()) {
       return;
@@ -178,6 +186,7 @@ final class SystemMounts {
       notes.add(line.directory() + " in the image was not mounted: " + e.getMessage());
       own.call(Call.MOUNT, "tmpfs", backend.root() + directory, "tmpfs", PartMount.MS_RDONLY);
       mounted.add(new Mounted(directory, null, null));
+      writable.remove(directory);
     }
   }
 
@@ -195,6 +204,7 @@ final class SystemMounts {
     if (Space.of(files, directory + "/").isReadOnly()) {
       throw Part.error(part.name() + " cannot be mounted read-write", List.of(part.details()));
     }
+    writable.put(directory, part);
     if (part.fileSystem().type().startsWith("ext")) {
       recordMountPoint(directory);
     }
@@ -208,11 +218,11 @@ final class SystemMounts {
     }
   }
 
-  /** Writes all changes to the disk. */
+  /** Writes all changes to the disk, and throws if a file system has lost any. */
   void sync() throws IOException {
     backend.saveWithoutDriver();
-    for (Mounted each : mounted) {
-      files.call(Call.SYNCFS, each.directory() + "/");
+    for (Map.Entry<String, Part> each : writable.entrySet()) {
+      health.sync(each.getValue(), each.getKey(), /* isWritable= */ true);
     }
     String device = backend.diskDevice(); // boot loaders write to it
     if (device != null) {
@@ -222,18 +232,45 @@ final class SystemMounts {
     }
   }
 
-  /** Remounts read-only first, so a file system is clean even if another namespace holds it. */
+  /** Throws if a file system has failed, even after the unmount. */
+  void requireSound() throws LibraryException {
+    health.requireSound();
+  }
+
+  /** Unmounts everything, even after a failure, and throws if a file system has lost changes. */
   void unmount() throws IOException {
-    backend.saveWithoutDriver();
+    try (Closeable _ = this::unmountAll) {
+      sync();
+    }
+  }
+
+  /** Remounts read-only first, so a file system is clean even if another namespace holds it. */
+  private void unmountAll() throws IOException {
     while (!mounted.isEmpty()) {
       Mounted last = mounted.removeLast();
       String directory = backend.root() + last.directory();
-      WHILE_BUSY.run(_ -> {
+      try (Closeable _ = () -> WHILE_BUSY.run(_ -> own.call(Call.UMOUNT, directory))) {
         if (last.bind() == null) {
-          own.call(Call.MOUNT, "", directory, "", PartMount.MS_REMOUNT | PartMount.MS_RDONLY);
+          remountReadOnly(last.directory());
         }
-        return own.call(Call.UMOUNT, directory);
-      });
+      }
+    }
+  }
+
+  /** That writes the last of the metadata, and so is the last chance for a file system to fail. */
+  private void remountReadOnly(String directory) throws IOException {
+    Part part = writable.remove(directory);
+    int flags = PartMount.MS_REMOUNT | PartMount.MS_RDONLY;
+    try {
+      WHILE_BUSY.run(_ -> own.call(Call.MOUNT, "", backend.root() + directory, "", flags));
+    } catch (SystemCallException e) {
+      if (part == null || e.is(EBUSY)) {
+        throw e;
+      }
+      health.fail(part, e.reason());
+    }
+    if (part != null) {
+      health.sync(part, directory, /* isWritable= */ false);
     }
   }
 }

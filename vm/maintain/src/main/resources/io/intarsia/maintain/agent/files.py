@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 SECOND = 10 ** 9
 FS_IOC_GETFLAGS, FS_IOC_SETFLAGS = 0x80086601, 0x40086602
 AT_FDCWD = -100
+KERN_WARNING, MAX_KERNEL_WARNINGS = 4, 3
+PUNCTUATION = bytes.maketrans(b'():,', b'    ')
 
 
 def is_open(target: Value) -> bool:
@@ -108,6 +110,25 @@ def has_changed_file(top: bytes, since_seconds: int, only_unlabeled: int) -> lis
     return [0]
 
 
+def kernel_warnings(device: bytes, after: int) -> list[Value]:
+    """The number of the kernel's last message, and the first warnings about a block device that follow the message 'after'."""
+    last, found = after, []
+    descriptor = os.open('/dev/kmsg', os.O_RDONLY | os.O_NONBLOCK)
+    try:
+        while True:
+            try:
+                header, text = os.read(descriptor, 8192).split(b'\n')[0].split(b';', 1)
+            except BrokenPipeError:  # the oldest messages were overwritten meanwhile
+                continue
+            except BlockingIOError:
+                return [last, *found[:MAX_KERNEL_WARNINGS]]
+            priority, last = map(int, header.split(b',')[:2])
+            if last > after and priority <= KERN_WARNING and device in text.translate(PUNCTUATION).split():
+                found.append(text)
+    finally:
+        os.close(descriptor)
+
+
 def write_setting(path: bytes, value: bytes) -> None:
     """For the kernel's own files, which may refuse a write at an offset."""
     with open(path, 'wb') as file:
@@ -161,6 +182,7 @@ CALLS: dict[bytes, Callable[..., list[Value] | None]] = {
     b'mount': linux.mount,
     b'umount': without_result('umount'),
     b'has_changed_file': has_changed_file,
+    b'kernel_warnings': kernel_warnings,
     b'write_setting': write_setting,
     b'umask': set_umask,
     b'set_clock': set_clock,

@@ -47,7 +47,7 @@ public final class UmountCommand extends Subcommand {
           path + " is unmounted, but the process that serves '" + live + "' has not exited");
     } else if (loss != null) {
       throw new LibraryException(
-          "%s is unmounted, but not all changes have reached the live image '%s' (%s); discard it, and repeat them"
+          "%s is unmounted, but not all changes have reached the live image '%s' (%s); discard it, and repeat them. 'intarsia commit' refuses it, and gives the cause"
               .formatted(path, live, loss.getMessage()),
           loss);
     }

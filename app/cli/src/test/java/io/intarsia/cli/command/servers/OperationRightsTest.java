@@ -978,6 +978,15 @@ class OperationRightsTest {
     addRule(
         OWNER,
         Denial.NOT_FOUND,
+        "LiveImages.failEdit(String,String)",
+        user -> {
+          user.images().failEdit("machine", "damage");
+          user.images().open("machine").close();
+          return null;
+        });
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
         "LiveImages.beforeEachCommit(String,IoAction)",
         user -> {
           user.images().beforeEachCommit("machine", () -> {});
@@ -1620,7 +1629,8 @@ class OperationRightsTest {
       outcome =
           String.valueOf(e.getMessage())
                   .matches(
-                      "(there is no |no image or version matches |no backups found |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
+                      "(there is no |no image or version matches |no backups found |(account|token)"
+                          + " \\S+ not found|the name .* belongs to|the store has no ).*")
               ? "there is none"
               : e.toString();
     } catch (IOException | RuntimeException e) {
