@@ -62,7 +62,7 @@ record Execution(Intarsia program) implements IExecutionStrategy {
       program.note("too little memory; commands that read or write disks need at least 256 MB");
     }
     try (CacheReport _ = new CacheReport(program)) {
-      int status = new RunLast().execute(parsed);
+      int status = program.gaps().finish(new RunLast().execute(parsed));
       program.output().noteShortening();
       return status;
     }

@@ -163,6 +163,9 @@ class JsonDocumentsTest {
     if (document instanceof ObjectNode object && object.has("warnings")) {
       check(object.remove("warnings"), LIST + "text", command + ".warnings");
     }
+    if (document instanceof ObjectNode object && object.has("gaps")) {
+      check(object.remove("gaps"), LIST + "[gap](#gap)", command + ".gaps");
+    }
     check(document, Objects.requireNonNull(commands.get(command), command), command);
   }
 

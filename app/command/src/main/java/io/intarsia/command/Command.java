@@ -192,6 +192,22 @@ public abstract class Command implements Callable<Integer> {
     return options(described(name, label, description).auxiliaryTypes(String.class));
   }
 
+  /**
+   * Declares a repeatable option whose value may be omitted. A value needs the equals sign, so that
+   * the option never consumes a parameter.
+   */
+  protected final Argument<List<String>> optionsOr(String fallback, OptionSpec.Builder option) {
+    IParameterPreprocessor supplyFallback =
+        (words, _, _, info) -> {
+          if (" ".equals(info.get("separator"))) {
+            words.push(fallback);
+          }
+          return false;
+        };
+    option.arity(AT_MOST_ONE).type(List.class).auxiliaryTypes(String.class);
+    return new Argument<>(add(option, supplyFallback), List.of());
+  }
+
   /** Starts the specification of an option that takes one value. */
   protected static OptionSpec.Builder described(String name, String label, String... description) {
     return named(name).arity(ONE).type(String.class).paramLabel(label).description(description);
@@ -236,10 +252,14 @@ public abstract class Command implements Callable<Integer> {
   }
 
   private ArgSpec add(OptionSpec.Builder option) {
+    return add(option, ALLOW_LEADING_DASH);
+  }
+
+  private ArgSpec add(OptionSpec.Builder option, IParameterPreprocessor preprocessor) {
     return add(
         option
             .description(escapePercent(option.description()))
-            .preprocessor(ALLOW_LEADING_DASH)
+            .preprocessor(preprocessor)
             .build());
   }
 

@@ -61,7 +61,7 @@ public final class CommandOutput {
 
   /** The JSON document on standard output. If it is an object, it ends with the warnings. */
   public JsonOutput jsonOutput() {
-    return new JsonOutput(streams.out(), this::warnings);
+    return new JsonOutput(streams.out(), this::warnings, program.gaps()::all);
   }
 
   List<String> warnings() {

@@ -12,8 +12,8 @@ public final class ExitStatus {
   /** {@code patch} was told not to install or release the updates that it found. */
   public static final int UPDATES_PENDING = 4;
 
-  /** The scan was incomplete, and {@code --exit-code} did not apply. */
-  public static final int SCAN_INCOMPLETE = 5;
+  /** The result has a gap that was not accepted; see {@link CommandGaps}. */
+  public static final int INCOMPLETE = 5;
 
   /** A boot test got no signal from the guest. */
   public static final int BOOT_UNKNOWN = 5;

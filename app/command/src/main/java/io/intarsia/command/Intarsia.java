@@ -59,9 +59,18 @@ public final class Intarsia extends Command {
               .type(ProgressFormat.class)
               .scopeType(ScopeType.INHERIT));
 
+  private final Argument<List<String>> acceptedGaps = optionsOr(
+          AcceptedGaps.ALL,
+          OptionSpec.builder(AcceptedGaps.OPTION)
+              .paramLabel("NAME")
+              .scopeType(ScopeType.INHERIT)
+              .description(
+                  "Do not exit with 5 because NAME or IMAGE:NAME was left out. Repeatable. Without a name, accept whatever was left out."));
+
   private final Streams streams;
   private final StoreAccess stores;
   private final CommandOutput output;
+  private final CommandGaps gaps;
   private final @Nullable ServerContext context;
   private @Nullable CommandLine line;
 
@@ -106,6 +115,7 @@ public final class Intarsia extends Command {
     this.streams = streams;
     this.stores = new StoreAccess(this, store, keyFile, locator, context);
     this.output = new CommandOutput(this, context);
+    this.gaps = new CommandGaps(output, acceptedGaps);
     this.context = context;
   }
 
@@ -161,6 +171,10 @@ public final class Intarsia extends Command {
 
   public CommandOutput output() {
     return output;
+  }
+
+  public CommandGaps gaps() {
+    return gaps;
   }
 
   /** Short for {@link CommandOutput#progress}. */

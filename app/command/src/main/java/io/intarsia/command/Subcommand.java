@@ -67,7 +67,7 @@ public abstract class Subcommand extends Command {
   }
 
   protected final JsonOutput json() {
-    return new JsonOutput(program.streams().out(), this::warnings);
+    return new JsonOutput(program.streams().out(), this::warnings, program.gaps()::all);
   }
 
   /** The warnings to include in a JSON document. */

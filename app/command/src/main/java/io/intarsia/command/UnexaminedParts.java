@@ -31,6 +31,7 @@ public final class UnexaminedParts {
   private final Intarsia program;
   private final LibraryServices library;
   private final Set<Unexamined> parts = new LinkedHashSet<>();
+  private final Set<Gap> gaps = new HashSet<>();
 
   public UnexaminedParts(Intarsia program, LibraryServices library) {
     this.program = program;
@@ -97,17 +98,17 @@ public final class UnexaminedParts {
     return List.copyOf(parts);
   }
 
-  /** Prints one warning for each reason, followed by the {@link #suggestRemedy suggestion}. */
+  /** Reports the parts that can change the answer as gaps, and the others as notices. */
+  public UnexaminedParts report(Question question) throws IOException {
+    List<Gap> found = program.gaps().accepted().mark(Unexamined.gaps(parts, question));
+    gaps.addAll(found);
+    program.gaps().addShown(found);
+    return warn();
+  }
+
+  /** Only prints notices, for a command whose result does not depend on the guest's files. */
   public UnexaminedParts warn() throws IOException {
-    Map<String, List<ImageReference>> versions = new LinkedHashMap<>();
-    for (Unexamined part : parts) {
-      versions.computeIfAbsent(part.message(), _ -> new ArrayList<>()).add(part.version());
-    }
-    versions.forEach((message, all) -> {
-      all.sort(Comparator.comparingInt(each -> Objects.requireNonNullElse(each.version(), 0)));
-      program.note(
-          program.output().shortening().line("", VersionNumbers.byImage(all), ": " + message));
-    });
+    program.gaps().warn(parts.stream().map(Unexamined::gap).toList());
     suggestRemedy();
     return this;
   }
@@ -138,9 +139,13 @@ public final class UnexaminedParts {
     }
   }
 
-  /** Adds the key to an open JSON object, unless there is nothing to report. */
-  public static JsonOutput json(JsonOutput json, List<Unexamined> parts) {
-    return parts.isEmpty() ? json : json.put(KEY, parts.stream().map(Unexamined::text).toList());
+  /** Adds some of the parts, and their gaps, to an open JSON object. */
+  public JsonOutput json(JsonOutput json, List<Unexamined> some) {
+    List<Gap> marked = program.gaps().accepted().mark(some.stream().map(Unexamined::gap).toList());
+    return some.isEmpty()
+        ? json
+        : json.put(KEY, some.stream().map(Unexamined::text).toList())
+            .putGaps(marked.stream().filter(gaps::contains).toList());
   }
 
   /** Adds one element for each part to an open JSON list; {@code begin} writes its usual keys. */

@@ -46,7 +46,8 @@ public final class LsCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    List<Unexamined> warned = unexamined(library).of(path()).warn().all();
+    UnexaminedParts unexamined = unexamined(library).of(path()).warn();
+    List<Unexamined> warned = unexamined.all();
     List<Unexamined> unreported = new ArrayList<>(warned);
     printResult(
         json -> {
@@ -55,7 +56,7 @@ public final class LsCommand extends LibraryCommand {
               library,
               warned,
               file -> {
-                UnexaminedParts.json(FileReport.json(json.object(), file), unreported).endObject();
+                unexamined.json(FileReport.json(json.object(), file), unreported).endObject();
                 unreported.clear();
               });
           json.endArray();

@@ -74,12 +74,12 @@ public final class SimilarityCommand extends LibraryCommand {
     for (ImageReference each : images.get()) {
       unexamined.of(each);
     }
-    printList(all, (json, each) -> json(json, each, unexamined.all()), text -> text(text, all));
+    printList(all, (json, each) -> json(json, each, unexamined), text -> text(text, all));
     unexamined.warn();
     return ExitStatus.DONE;
   }
 
-  private static void json(JsonOutput json, SharedBytes each, List<Unexamined> parts) {
+  private static void json(JsonOutput json, SharedBytes each, UnexaminedParts parts) {
     json.object()
         .put("name", each.name())
         .put("versions", each.versions().stream().map(ImageReference::toString).toList())
@@ -94,8 +94,8 @@ public final class SimilarityCommand extends LibraryCommand {
           .endObject();
     }
     List<Unexamined> own =
-        parts.stream().filter(part -> each.versions().contains(part.version())).toList();
-    UnexaminedParts.json(json.endArray(), own).endObject();
+        parts.all().stream().filter(part -> each.versions().contains(part.version())).toList();
+    parts.json(json.endArray(), own).endObject();
   }
 
   /** For each image, the data shared with any other, and the most similar image. */

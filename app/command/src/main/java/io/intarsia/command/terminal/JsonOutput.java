@@ -27,20 +27,21 @@ public final class JsonOutput implements AutoCloseable {
   private final OutputStream out;
   private final JsonGenerator generator;
   private final Supplier<List<String>> warnings;
+  private final Supplier<List<Gap>> gaps;
   private boolean hasWarnings;
   private boolean arrayPending;
   private boolean started;
 
   public JsonOutput(OutputStream out) {
-    this(out, List::of);
+    this(out, List::of, List::of);
   }
 
   /**
    * @param warnings become the last key of a document that is an object, unless there are none or
    *     the caller has written that key
+   * @param gaps precede the warnings, unless there are none
    */
-  public JsonOutput(OutputStream out, Supplier<List<String>> warnings) {
-    this.warnings = warnings;
+  public JsonOutput(OutputStream out, Supplier<List<String>> warnings, Supplier<List<Gap>> gaps) { this.warnings = warnings; this.gaps = gaps;
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.generator =
         JsonFactory.builder()
@@ -101,7 +102,27 @@ public final class JsonOutput implements AutoCloseable {
     }
   }
 
+  /** Adds the key {@code gaps} to an open object, unless there are none. */
+  public JsonOutput putGaps(List<Gap> all) {
+    return all.isEmpty() ? this : array("gaps", all, JsonOutput::add);
+  }
+
+  private void add(Gap gap) {
+    object()
+        .put("kind", gap.kind().word())
+        .put("image", gap.image())
+        .putOptional("version", gap.version() == null ? null : gap.version().longValue())
+        .put("name", gap.name())
+        .put("reason", gap.reason())
+        .put("acceptance", gap.acceptance())
+        .put("accepted", gap.accepted())
+        .endObject();
+  }
+
   public JsonOutput endObject() {
+    if (isAtTopLevel()) {
+      putGaps(gaps.get());
+    }
     List<String> pending = isAtTopLevel() && !hasWarnings ? warnings.get() : List.of();
     if (!pending.isEmpty()) {
       put(WARNINGS, pending);

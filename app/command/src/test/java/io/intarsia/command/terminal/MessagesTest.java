@@ -39,13 +39,13 @@ class MessagesTest {
 
   @Test
   void onlyTheOutermostObjectGetsWarningsAndOnlyOnce() throws IOException {
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"))) {
+    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
       json.object().object("a").endObject().endObject();
     }
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"))) {
+    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
       json.array().object().endObject().endArray();
     }
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"))) {
+    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
       json.object().put("warnings", List.of("own")).endObject();
     }
     assertThat(written().lines())

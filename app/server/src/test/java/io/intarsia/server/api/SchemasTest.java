@@ -81,7 +81,7 @@ class SchemasTest {
     }
   }
 
-  /** Any command whose document is an object may add its warnings. */
+  /** Any command whose document is an object may add its warnings and gaps. */
   private void addWarnings() {
     for (String name : commands) {
       JsonNode answer = schemas.get(name);
@@ -90,7 +90,8 @@ class SchemasTest {
       if (!target.isEmpty()) {
         schemas
             .withObject(target.substring(target.lastIndexOf('/')) + "/properties")
-            .set("warnings", schema("list of text"));
+            .set("warnings", schema("list of text"))
+            .set("gaps", schema("list of [gap](#gap)"));
       }
     }
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredCoverage(Workspaces workspaces) implements Coverage {
   /** Increment the number when the rules or the messages change. */
-  private static final String KIND = "unread-6";
+  private static final String KIND = "unread-7";
 
   /** A search answers from the index, so it would not meet the damage itself. */
   private static final UnreadPlace UNKNOWN_MOUNTS =
@@ -93,6 +93,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
         Texts.write(body, each.name());
         Texts.write(body, each.kind().name());
         Texts.write(body, each.message());
+Texts.write(body, each.reach().name());
       }
       if (!coverage.metDamage()) {
         facts.put(version.manifest(), KIND, body.toByteArray());
@@ -103,7 +104,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     BodyReader body = new BodyReader(known, 0, known.length);
     while (body.remaining() > 0) {
       found.add(
-          new UnreadPlace(Texts.read(body), Kind.valueOf(Texts.read(body)), Texts.read(body)));
+          new UnreadPlace(Texts.read(body), Kind.valueOf(Texts.read(body)), Texts.read(body), UnreadPlace.Reach.valueOf(Texts.read(body))));
     }
     return found;
   }

@@ -3,6 +3,7 @@ package io.intarsia.library.coverage;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
+import io.intarsia.library.view.UnreadPlace.Reach;
 
 /**
  * A part of a version whose files are missing or uncertain.
@@ -11,17 +12,18 @@ import io.intarsia.library.view.UnreadPlace.Kind;
  * @param partition the partition, volume, disk or mount point; empty for a package database
  * @param message a complete clause that names the part and gives the reason
  * @param isUnread whether it is a part of a disk, and none of its files are known
+ * @param reach null stands for any answer
  */
 public record Unexamined(
-    ImageReference version, String partition, String message, boolean isUnread, Kind kind) {
+    ImageReference version, String partition, String message, boolean isUnread, Kind kind, @Nullable Reach reach) {
 
   public static Unexamined of(ImageReference version, UnreadPlace place) {
-    return new Unexamined(version, place.name(), place.message(), place.isUnread(), place.kind());
+    return new Unexamined(version, place.name(), place.message(), place.isUnread(), place.kind(), place.reach());
   }
 
   /** A package database that could not be read completely. */
   public static Unexamined ofPackages(ImageReference version, String message) {
-    return new Unexamined(version, "", message, false, Kind.PACKAGES);
+    return new Unexamined(version, "", message, false, Kind.PACKAGES, Reach.PATH);
   }
 
   /** Whether it is a mount that was not followed. */
@@ -32,6 +34,31 @@ public record Unexamined(
   /** Whether it already tells of a listed directory's mount problem, which need not be repeated. */
   public boolean repeats(String mountProblem) {
     return message.equals(UnreadPlace.ofMount(partition, mountProblem).message());
+  }
+
+  /** Whether it can change the answer to such a question, and so is a gap in that answer. */
+  public boolean affects(Question question) {
+    return reach != Reach.NONE
+        && (reach != Reach.BELOW || question != Question.ENTRIES)
+        && (kind != Kind.ABSENT_DATA || question == Question.CONTENTS);
+  }
+
+  public Gap gap() {
+    GapKind gapKind =
+        switch (kind) {
+          case POSSIBLE_ROOT, OTHER -> GapKind.PARTITION;
+          case PARTIAL, UNCERTAIN_SYSTEM -> GapKind.LISTING;
+          case ABSENT_DATA -> GapKind.CONTENT;
+          case MOUNT -> GapKind.MOUNT;
+          case PACKAGES -> GapKind.PACKAGE_DATABASE;
+        };
+    String name = kind == Kind.PACKAGES ? "packages" : partition;
+    return Gap.of(gapKind, version.name(), version.version(), name, message);
+  }
+
+  /** The gaps that these parts leave in the answer to such a question. */
+  public static List<Gap> gaps(Collection<Unexamined> parts, Question question) {
+    return parts.stream().filter(part -> part.affects(question)).map(Unexamined::gap).toList();
   }
 
   /** The message, preceded by the version. */

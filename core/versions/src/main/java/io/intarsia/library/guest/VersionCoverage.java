@@ -16,6 +16,7 @@ import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
+import io.intarsia.library.view.UnreadPlace.Reach;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -73,13 +74,18 @@ public final class VersionCoverage {
     }
     MountedPath file = tree.find(path, true);
     if (file == null || file.entry().type() == FileType.DIRECTORY || file.problem() != null) {
-      // Not all mounts are in fstab, so any directory may have an unread place below it.
+      // Not all mounts are in fstab, so every unread place is at least worth a notice.
       List<UnreadPlace> found = ofAllPlaces();
       List<String> reasons =
           file == null
               ? Stream.ofNullable(tree.whyMissing(path)).toList()
               : file.problems().stream().map(MountedPath.Problem::reason).toList();
       found.addAll(ofMounts(mount -> reasons.contains(mount.reason())));
+      if (!found.isEmpty()) {
+        PathReach reach = PathReach.of(tree, path, root.overlay());
+        List<UnreadPlace> own = ofPlace(reach.partition(), null);
+        found.replaceAll(place -> own.contains(place) ? place : place.limitedTo(reach.of(place)));
+      }
       if (file != null && file.entry().type() != FileType.DIRECTORY) {
         tree.system().covering(file).forEach(mount -> found.add(describe(mount)));
       }
@@ -202,6 +208,8 @@ public final class VersionCoverage {
                   .formatted(type, gap.detail());
         };
     Kind kind = gap.cause() == ListingGap.Cause.ABSENT_DATA ? Kind.ABSENT_DATA : Kind.PARTIAL;
-    return new UnreadPlace(place, kind, place + " was not examined completely: " + reason);
+    // Every backup of a running Windows has such a log, and its disk is exact.
+    Reach reach = gap.cause() == ListingGap.Cause.UNAPPLIED_CHANGES ? Reach.NONE : Reach.PATH;
+    return new UnreadPlace(place, kind, place + " was not examined completely: " + reason, reach);
   }
 }

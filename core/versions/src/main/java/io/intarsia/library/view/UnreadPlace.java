@@ -7,7 +7,26 @@ package io.intarsia.library.view;
  * @param name as used in paths
  * @param message a complete clause that names the place and gives the reason
  */
-public record UnreadPlace(String name, Kind kind, String message) {
+public record UnreadPlace(String name, Kind kind, String message, Reach reach) {
+  /** Which answers about the version or path in question the place can change. */
+  public enum Reach {
+    /** Any answer. */
+    PATH,
+    /** Only those that descend into subdirectories. */
+    BELOW,
+    /** None that is known, or only through a documented limit. It deserves a notice. */
+    NONE
+  }
+
+  public UnreadPlace(String name, Kind kind, String message) {
+    this(name, kind, message, Reach.PATH);
+  }
+
+  /** This place, with at most the given reach. */
+  public UnreadPlace limitedTo(Reach most) {
+    return most.compareTo(reach) > 0 ? new UnreadPlace(name, kind, message, most) : this;
+  }
+
 
   /** How a place affects the files that are shown. Clients reject kinds they do not know. */
   public enum Kind {

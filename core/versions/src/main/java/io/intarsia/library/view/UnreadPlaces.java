@@ -7,6 +7,7 @@ import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.library.view.UnreadPlace.Kind;
+import io.intarsia.library.view.UnreadPlace.Reach;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,10 @@ public record UnreadPlaces(ObjectSource objects, StoredImage image) {
         place.kind() != StoredPlace.Kind.FILE
             && !isBootPartition(place)
             && !isOnHybridIso(image, place);
-    return UnreadPlace.unread(place.name(), mayBeRoot ? Kind.POSSIBLE_ROOT : Kind.OTHER, reason);
+    // Vendors keep their own formats in recovery partitions.
+    boolean isVendorData = isBootPartition(place) && place.signature() == null;
+    return UnreadPlace.unread(place.name(), mayBeRoot ? Kind.POSSIBLE_ROOT : Kind.OTHER, reason)
+        .limitedTo(isVendorData ? Reach.NONE : Reach.PATH);
   }
 
   private static String problem(StoredPlace place) {

@@ -177,7 +177,7 @@ public final class ScanCommand extends LibraryCommand {
   /** Findings take precedence over an incomplete scan. */
   private int status(boolean isFound, boolean isComplete) {
     int found = isFound ? exitCode.get() : ExitStatus.DONE;
-    return found == ExitStatus.DONE && !isComplete ? ExitStatus.SCAN_INCOMPLETE : found;
+    return found == ExitStatus.DONE && !isComplete ? ExitStatus.INCOMPLETE : found;
   }
 
   private List<VersionSummary> versions(LibraryServices library) throws IOException {

@@ -218,7 +218,7 @@ public final class PatchCommand extends ImageOptionsCommand {
       return ExitStatus.FAILED;
     }
     if (hadFeedProblems || !outcomes.stream().allMatch(PatchOutcome::isComplete)) {
-      return ExitStatus.SCAN_INCOMPLETE;
+      return ExitStatus.INCOMPLETE;
     }
     return open.isEmpty() ? ExitStatus.DONE : ExitStatus.UPDATES_PENDING;
   }

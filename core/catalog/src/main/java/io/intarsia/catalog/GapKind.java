@@ -1,0 +1,27 @@
+package io.intarsia.catalog;
+
+/** What a {@link Gap} leaves out. */
+public enum GapKind {
+  // Reading the files of a version
+
+  /** A partition, volume or disk whose files are unknown. */
+  PARTITION,
+  /** A file system whose listing is incomplete or may be wrong. */
+  LISTING,
+  /** A mount of the guest that was not followed. */
+  MOUNT,
+  /** Files whose contents could not be read. */
+  CONTENT,
+  /** A package database that could not be read completely. */
+  PACKAGE_DATABASE,
+
+  // Scans and updates
+
+  // Backups and restores
+  ;
+
+  /** The name in JSON. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
