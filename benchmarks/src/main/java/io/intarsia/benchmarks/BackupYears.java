@@ -179,7 +179,7 @@ public final class BackupYears {
     RecordAuthor author = new RecordAuthor("root", time(night));
     byte[] payload =
         VersionRecordCodec.encode(
-            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false, null));
+            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false, null, TaggedFields.NONE));
     records.append(payload, VersionRecordCodec.version(payload));
   }
 

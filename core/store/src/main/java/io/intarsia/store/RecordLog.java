@@ -50,8 +50,11 @@ public interface RecordLog {
   /** The format of records that choose local durability. Its readers also know the journal. */
   int JOURNAL_VERSION = 14;
 
+  /** The format of records with tagged fields. */
+  int TAGGED_VERSION = 15;
+
   /** The newest format that this release reads. */
-  int NEWEST_VERSION = JOURNAL_VERSION;
+  int NEWEST_VERSION = TAGGED_VERSION;
 
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;

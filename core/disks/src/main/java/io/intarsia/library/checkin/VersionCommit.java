@@ -119,7 +119,7 @@ record VersionCommit(
                           stored.dropped(),
                           null,
                           request.keepFile(),
-                          trust(catalog));
+                          trust(catalog), TaggedFields.NONE);
                   return isHeldBack
                           || request.keepDefault()
                           || isOvertaken(catalog.image(request.name()))

@@ -88,6 +88,6 @@ record OrphanedVersions(Workspace workspace) {
             List.of(),
             List.of());
     return new VersionRecord(
-        added, List.of(), List.of(), 0, List.of(), null, false, VersionTrust.UNKNOWN);
+        added, List.of(), List.of(), 0, List.of(), null, false, VersionTrust.UNKNOWN, TaggedFields.NONE);
   }
 }

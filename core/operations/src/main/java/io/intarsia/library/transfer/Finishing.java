@@ -209,7 +209,7 @@ record Finishing(
             sent.dropped(),
             null,
             keepsFile || !isConsecutive,
-            trust(catalog, added));
+            trust(catalog, added), Objects.requireNonNullElse(sent.fields(), TaggedFields.NONE));
     if (sent.isCheckIn()) {
       return entry;
     }

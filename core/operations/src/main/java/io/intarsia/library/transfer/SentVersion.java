@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param status null if the sender records none
  * @param trust what it has at the sender; null if that records none. {@link
  *     VersionTrust.Source#USER} stands for the user who transfers it
+ * @param fields the tagged fields of its record; null if there are none
  */
 public record SentVersion(
     String id,
@@ -50,7 +51,7 @@ public record SentVersion(
     List<Dropped> dropped,
     @Nullable Neighbors neighbors,
     @Nullable VersionStatus status,
-    @Nullable VersionTrust trust) {
+    @Nullable VersionTrust trust, @Nullable TaggedFields fields) {
 
   public SentVersion {
     siblings = List.copyOf(siblings);
@@ -93,7 +94,7 @@ public record SentVersion(
         dropped,
         neighbors,
         status,
-        trust);
+        trust, fields);
   }
 
   /** A copy with new siblings, ancestors and trust, and no author. */
@@ -117,7 +118,7 @@ public record SentVersion(
         dropped,
         null,
         status != null && status.state().wasNeverReleased() ? status : null,
-        ofSource);
+        ofSource, fields);
   }
 
   /**

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsFile whether it adds a version with its image file or with a non-consecutive number,
  *     which older releases must reject
  * @param trust of the version that it adds; null in other records and those of older releases
+ * @param fields every fact that is not one of the above
  */
 public record VersionRecord(
     CatalogChange change,
@@ -26,7 +27,7 @@ public record VersionRecord(
     List<Dropped> dropped,
     @Nullable RecordAuthor author,
     boolean keepsFile,
-    @Nullable VersionTrust trust) {
+    @Nullable VersionTrust trust, TaggedFields fields) {
   /** The note that stands in for a trust below that of an administrator. */
   public static final String TRUST_OMITTED =
       "its origin was not recorded, because the cluster still listed an older release";
@@ -40,13 +41,19 @@ public record VersionRecord(
   /** A copy of this record with an author. */
   public VersionRecord by(RecordAuthor maker) {
     return new VersionRecord(
-        change, leftOut, notes, droppedBytes, dropped, maker, keepsFile, trust);
+        change, leftOut, notes, droppedBytes, dropped, maker, keepsFile, trust, fields);
   }
 
   /** A copy of this record with another change. */
   public VersionRecord with(CatalogChange other) {
     return new VersionRecord(
-        other, leftOut, notes, droppedBytes, dropped, author, keepsFile, trust);
+        other, leftOut, notes, droppedBytes, dropped, author, keepsFile, trust, fields);
+  }
+
+  /** A copy of this record with other tagged fields. */
+  public VersionRecord with(TaggedFields other) {
+    return new VersionRecord(
+        change, leftOut, notes, droppedBytes, dropped, author, keepsFile, trust, other);
   }
 
   /** A copy that older releases can read. The trust that is decided from it is never higher. */
@@ -55,7 +62,7 @@ public record VersionRecord(
     if (trust != null && !trust.equals(VersionTrust.ADMINISTRATOR)) {
       all.add(TRUST_OMITTED);
     }
-    return new VersionRecord(change, leftOut, all, droppedBytes, dropped, author, keepsFile, null);
+    return new VersionRecord(change, leftOut, all, droppedBytes, dropped, author, keepsFile, null, fields);
   }
 
   public static VersionRecord of(CatalogChange change) {
@@ -64,6 +71,6 @@ public record VersionRecord(
 
   /** A record of a change that stores no data, with notes. */
   public static VersionRecord of(CatalogChange change, List<String> notes) {
-    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false, null);
+    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false, null, TaggedFields.NONE);
   }
 }

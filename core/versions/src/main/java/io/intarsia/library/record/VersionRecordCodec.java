@@ -52,6 +52,9 @@ public final class VersionRecordCodec {
   /** First byte: the record creates a live image with local durability. */
   private static final int DURABILITY_PREFIX = 36;
 
+  /** First byte: tagged fields follow, and then a payload of an earlier format. */
+  private static final int TAGGED_PREFIX = 39;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -91,6 +94,9 @@ public final class VersionRecordCodec {
 
   public static byte[] encode(VersionRecord entry) {
     BodyWriter body = new BodyWriter();
+    if (!entry.fields().isEmpty()) {
+      body.u8(TAGGED_PREFIX).bytes(entry.fields().json().getBytes(StandardCharsets.UTF_8));
+    }
     if (StatusChangeCodec.needsAttemptFormat(entry.change())) {
       body.u8(ATTEMPT_PREFIX);
     }
@@ -219,47 +225,41 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
-    if (first == ATTEMPT_PREFIX) {
-      return RecordLog.ATTEMPT_VERSION;
-    }
-    if (first == DURABILITY_PREFIX) {
-      return RecordLog.JOURNAL_VERSION;
-    }
-    if (first == TRUST_PREFIX) {
-      return RecordLog.TRUST_VERSION;
-    }
-    if (first == GROUP_PREFIX) {
-      return RecordLog.GROUP_VERSION;
-    }
-    if (first == STATUS_PREFIX) {
-      return RecordLog.STATUS_VERSION;
-    }
-    if (first == LOSS_PREFIX) {
-      return RecordLog.LOSS_VERSION;
-    }
-    if (first == PROTECTION_PREFIX) {
-      return RecordLog.PROTECT_VERSION;
-    }
-    if (first == UNDELETE_PREFIX) {
-      return RecordLog.UNDELETE_VERSION;
-    }
-    if (first == HOST_PREFIX) {
-      return RecordLog.HOST_VERSION;
-    }
-    if (first == KEPT_FILE_PREFIX) {
-      return RecordLog.FILE_VERSION;
-    }
-    if (first == AUTHORED || first > LIVE_DISCARDED) {
-      return RecordLog.AUTHORED_VERSION;
-    }
-    return first >= LIVE_CREATED ? RecordLog.LIVE_VERSION : RecordLog.VERSION;
+    return switch (first) {
+      case TAGGED_PREFIX -> RecordLog.TAGGED_VERSION;
+      case DURABILITY_PREFIX -> RecordLog.JOURNAL_VERSION;
+      case ATTEMPT_PREFIX -> RecordLog.ATTEMPT_VERSION;
+      case TRUST_PREFIX -> RecordLog.TRUST_VERSION;
+      case GROUP_PREFIX -> RecordLog.GROUP_VERSION;
+      case STATUS_PREFIX -> RecordLog.STATUS_VERSION;
+      case LOSS_PREFIX -> RecordLog.LOSS_VERSION;
+      case PROTECTION_PREFIX -> RecordLog.PROTECT_VERSION;
+      case UNDELETE_PREFIX -> RecordLog.UNDELETE_VERSION;
+      case HOST_PREFIX -> RecordLog.HOST_VERSION;
+      case KEPT_FILE_PREFIX -> RecordLog.FILE_VERSION;
+      case LIVE_CREATED, LIVE_REBASED, LIVE_DISCARDED -> RecordLog.LIVE_VERSION;
+      default ->
+          first == AUTHORED || first > LIVE_DISCARDED
+              ? RecordLog.AUTHORED_VERSION
+              : RecordLog.VERSION;
+    };
   }
 
-  /** Throws {@link InvalidObjectException} if the data is not a valid record. */
-  public static VersionRecord decode(byte[] bytes) throws InvalidObjectException {
+  /**
+   * @throws InvalidObjectException if the data is not a valid record
+   * @throws io.intarsia.store.error.TooNewException if it has an unknown required field
+   */
+  public static VersionRecord decode(byte[] bytes) throws StoreException {
     try {
       BodyReader body = new BodyReader(bytes);
       int prefix = body.u8();
+      TaggedFields fields = TaggedFields.NONE;
+      if (prefix == TAGGED_PREFIX) {
+        fields =
+            new TaggedFields(new String(body.bytes(TaggedFields.MAX_BYTES), StandardCharsets.UTF_8));
+        fields.requireKnown(); // first, since such a field may change how the rest is read
+        prefix = body.u8();
+      }
       boolean hasStatus = prefix == ATTEMPT_PREFIX;
       prefix = hasStatus ? body.u8() : prefix;
       VersionTrust trust = null;
@@ -350,7 +350,7 @@ public final class VersionRecordCodec {
               readDropped(body),
               author,
               keepsFile,
-              trust);
+              trust, fields);
       body.end();
       return entry;
     } catch (IllegalArgumentException e) {

@@ -52,7 +52,7 @@ record RecordCommit(
     if (drafts.isEmpty()) {
       return drafts;
     }
-    List<VersionRecord> entries = readableByAll(new ReleaseRules(current, author).complete(drafts));
+    List<VersionRecord> entries = readableByAll(withReadableFields(new ReleaseRules(current, author).complete(drafts)));
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());
@@ -90,6 +90,26 @@ record RecordCommit(
 
   private static boolean choosesDefault(VersionRecord entry) {
     return entry.change() instanceof CatalogChange.DefaultSet set && !set.isFallback();
+  }
+
+  /** Leaves out ignorable fields while a node is listed that cannot read any. */
+  private List<VersionRecord> withReadableFields(List<VersionRecord> entries) throws IOException {
+    if (host == null || entries.stream().allMatch(each -> each.fields().isEmpty())) {
+      return entries;
+    }
+    List<String> older = host.olderNodes(RecordLog.TAGGED_VERSION);
+    if (older.isEmpty()) {
+      return entries;
+    }
+    for (VersionRecord entry : entries) {
+      List<String> required = entry.fields().requiredNames();
+      if (!required.isEmpty()) {
+        throw new LibraryException(
+            "cannot record the field '%s' while an older release is listed for %s; upgrade it, or remove it with 'intarsia nodes --forget'"
+                .formatted(required.getFirst(), String.join(", ", older)));
+      }
+    }
+    return entries.stream().map(each -> each.with(TaggedFields.NONE)).toList();
   }
 
   /** A node that cannot read a record would stop serving its VMs. */

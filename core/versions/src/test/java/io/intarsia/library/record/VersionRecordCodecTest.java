@@ -88,7 +88,7 @@ class VersionRecordCodecTest {
         dropped,
         random.nextBoolean() ? null : new RecordAuthor(text(random), time(random)),
         false,
-        null);
+        null, TaggedFields.NONE);
   }
 
   private static Instant time(Random random) {
@@ -167,7 +167,7 @@ class VersionRecordCodecTest {
             List.of(new Dropped("swap", "p2", 4)),
             null,
             false,
-            null);
+            null, TaggedFields.NONE);
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(renamed)))
         .isEqualTo("04" + "ac02" + "03776562" + "00" + "00" + "00" + "00");
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(removed)))
@@ -204,10 +204,10 @@ class VersionRecordCodecTest {
 
   /** The format version makes older releases reject the record. */
   @Test
-  void keptFileRecordsUseANewerFormatVersion() throws InvalidObjectException {
+  void keptFileRecordsUseANewerFormatVersion() throws StoreException {
     VersionRecord record = VersionRecord.of(new CatalogChange.ImageRenamed(1, "a"));
     VersionRecord withKeptFile =
-        new VersionRecord(record.change(), List.of(), List.of(), 0, List.of(), null, true, null);
+        new VersionRecord(record.change(), List.of(), List.of(), 0, List.of(), null, true, null, TaggedFields.NONE);
     byte[] encoded = VersionRecordCodec.encode(withKeptFile);
     assertThat(encoded).startsWith(16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(RecordLog.FILE_VERSION);
@@ -215,11 +215,11 @@ class VersionRecordCodecTest {
   }
 
   @Test
-  void theTrustPrecedesAPayloadOfAnEarlierFormat() throws InvalidObjectException {
+  void theTrustPrecedesAPayloadOfAnEarlierFormat() throws StoreException {
     var change = new CatalogChange.ImageRenamed(1, "a");
     var record =
         new VersionRecord(
-            change, List.of(), List.of(), 0, List.of(), null, true, VersionTrust.ofUser("b"));
+            change, List.of(), List.of(), 0, List.of(), null, true, VersionTrust.ofUser("b"), TaggedFields.NONE);
     byte[] encoded = VersionRecordCodec.encode(record);
     assertThat(encoded).startsWith(33, 4, 'U', 'S', 'E', 'R', 1, 'b', 16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(12);
@@ -228,7 +228,7 @@ class VersionRecordCodecTest {
 
   /** The format version makes older releases reject these records. */
   @Test
-  void hostRecordsUseANewerFormatVersion() throws InvalidObjectException {
+  void hostRecordsUseANewerFormatVersion() throws StoreException {
     LiveHost host = new LiveHost("f", "a");
     Instant time = Instant.ofEpochMilli(128);
     assertThat(hostHex(new CatalogChange.LiveTakenOver(1, "b", new byte[0], host)))
@@ -238,7 +238,7 @@ class VersionRecordCodecTest {
   }
 
   @Test
-  void localDurabilityUsesANewerFormatVersion() throws InvalidObjectException {
+  void localDurabilityUsesANewerFormatVersion() throws StoreException {
     var created =
         new CatalogChange.LiveCreated(
             "b",
@@ -254,7 +254,7 @@ class VersionRecordCodecTest {
   }
 
   @Test
-  void groupsAndSizesUseANewerFormatVersion() throws InvalidObjectException {
+  void groupsAndSizesUseANewerFormatVersion() throws StoreException {
     int version = RecordLog.GROUP_VERSION;
     assertThat(hex(version, new CatalogChange.LiveGrouped(List.of(5L, 128L))))
         .isEqualTo("1e" + "1f" + "02" + "05" + "8001");
@@ -262,11 +262,11 @@ class VersionRecordCodecTest {
         .isEqualTo("1e" + "20" + "05" + "8001");
   }
 
-  private static String hostHex(CatalogChange change) throws InvalidObjectException {
+  private static String hostHex(CatalogChange change) throws StoreException {
     return hex(RecordLog.HOST_VERSION, change);
   }
 
-  private static String hex(int version, CatalogChange change) throws InvalidObjectException {
+  private static String hex(int version, CatalogChange change) throws StoreException {
     byte[] encoded = VersionRecordCodec.encode(VersionRecord.of(change));
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(version);
     assertThat(VersionRecordCodec.decode(encoded).change())

@@ -342,7 +342,7 @@ class VersionTrustTest {
                     r.dropped(),
                     r.author(),
                     r.keepsFile(),
-                    null));
+                    null, TaggedFields.NONE));
         older.add(new RecordLog.Payload(payload, VersionRecordCodec.version(payload)));
       }
     }
