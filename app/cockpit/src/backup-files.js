@@ -39,7 +39,7 @@ export class BackupFiles {
 
   /** @param {string[]} words */
   async #query(...words) {
-    return JSON.parse(await runInUnit([...this.#storeArguments, '--json', '--quiet', ...words]));
+    return JSON.parse(await runInUnit([...this.#storeArguments, '--json', '--quiet', '--allow-incomplete', ...words]));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
@@ -179,7 +180,8 @@ public final class BackupYears {
     RecordAuthor author = new RecordAuthor("root", time(night));
     byte[] payload =
         VersionRecordCodec.encode(
-            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false, null, TaggedFields.NONE));
+            new VersionRecord(
+                change, List.of(), notes, 0, List.of(), author, false, null, TaggedFields.NONE));
     records.append(payload, VersionRecordCodec.version(payload));
   }
 

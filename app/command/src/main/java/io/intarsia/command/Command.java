@@ -257,10 +257,7 @@ public abstract class Command implements Callable<Integer> {
 
   private ArgSpec add(OptionSpec.Builder option, IParameterPreprocessor preprocessor) {
     return add(
-        option
-            .description(escapePercent(option.description()))
-            .preprocessor(preprocessor)
-            .build());
+        option.description(escapePercent(option.description())).preprocessor(preprocessor).build());
   }
 
   private ArgSpec add(PositionalParamSpec.Builder parameter) {

@@ -1,5 +1,19 @@
 package io.intarsia.command;
 
+import io.intarsia.catalog.AcceptedGaps;
+import io.intarsia.catalog.Gap;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.VersionNumbers;
+import io.intarsia.library.reference.ImageReference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
 /**
  * The gaps of the running command. They reach its warnings, its JSON document and its exit status
  * only through this class. Thread-safe.
@@ -66,10 +80,11 @@ public final class CommandGaps {
     }
     List<String> ways =
         all.stream().filter(gap -> !gap.accepted()).map(Gap::acceptance).distinct().toList();
+    boolean areOptions = ways.stream().allMatch(way -> way.startsWith("--"));
     int shown = Math.min(ways.size(), MAX_ACCEPTANCES);
     output.note(
         "the result is incomplete; to accept that, use "
-            + String.join(" and ", ways.subList(0, shown))
+            + String.join(areOptions ? " " : " and ", ways.subList(0, shown))
             + (shown < ways.size() ? ", and " + (ways.size() - shown) + " more" : ""));
     return status == ExitStatus.DONE ? ExitStatus.INCOMPLETE : status;
   }

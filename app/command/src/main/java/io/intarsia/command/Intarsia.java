@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Messages;
 import io.intarsia.command.terminal.ProgressTicks;
@@ -11,6 +12,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +29,10 @@ public final class Intarsia extends Command {
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
-                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, a cluster"
-                      + " file, or a mirror such as s3:bucket/images (read-only). Default: $INTARSIA_STORE, then the store named in config.toml, then ~/.intarsia;"
-                      + " see 'intarsia help where'.")
+                  "The store to use: a directory, a server's URL or socket,"
+                      + " ssh://[USER@]HOST[:PORT]/PATH, a cluster file, or a mirror such as"
+                      + " s3:bucket/images (read-only). Default: $INTARSIA_STORE, then the store"
+                      + " named in config.toml, then ~/.intarsia; see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Path> keyFile =
@@ -38,7 +41,8 @@ public final class Intarsia extends Command {
                   "--key-file",
                   "FILE",
                   "Read the key of an encrypted store from FILE. Without this option, Intarsia runs"
-                      + " $INTARSIA_KEY_COMMAND to get the key. If that variable is not set, you are prompted.")
+                      + " $INTARSIA_KEY_COMMAND to get the key. If that variable is not set, you"
+                      + " are prompted.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Boolean> json = globalFlag("Print the result as JSON.", JSON);
@@ -59,13 +63,15 @@ public final class Intarsia extends Command {
               .type(ProgressFormat.class)
               .scopeType(ScopeType.INHERIT));
 
-  private final Argument<List<String>> acceptedGaps = optionsOr(
+  private final Argument<List<String>> acceptedGaps =
+      optionsOr(
           AcceptedGaps.ALL,
           OptionSpec.builder(AcceptedGaps.OPTION)
               .paramLabel("NAME")
               .scopeType(ScopeType.INHERIT)
               .description(
-                  "Do not exit with 5 because NAME or IMAGE:NAME was left out. Repeatable. Without a name, accept whatever was left out."));
+                  "Do not exit with 5 because NAME or IMAGE:NAME was left out. Repeatable. Without"
+                      + " a name, accept whatever was left out."));
 
   private final Streams streams;
   private final StoreAccess stores;
@@ -93,8 +99,8 @@ public final class Intarsia extends Command {
   private Intarsia(Streams streams, Locator locator, @Nullable ServerContext context) {
     super(
         "Intarsia is a deduplicating store for virtual machine images.",
-        "An image is a named series of versions. Intarsia keeps only one copy of shared data, lets you browse the"
-            + " files in every version, and reproduces each disk bit for bit.");
+        "An image is a named series of versions. Intarsia keeps only one copy of shared data, lets"
+            + " you browse the files in every version, and reproduces each disk bit for bit.");
     spec().name("intarsia");
     flag(
         OptionSpec.builder("-h", "--help")

@@ -1,9 +1,10 @@
 package io.intarsia.command;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.plan.TooLargeException;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -11,13 +12,9 @@ import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,6 +44,11 @@ public final class UnexaminedParts {
   /** Adds those that may affect a path. */
   public UnexaminedParts of(PathReference path) throws IOException {
     parts.addAll(library.coverage().ofPath(path));
+    return this;
+  }
+
+  public UnexaminedParts of(List<Unexamined> found) {
+    parts.addAll(found);
     return this;
   }
 
@@ -98,15 +100,15 @@ public final class UnexaminedParts {
     return List.copyOf(parts);
   }
 
-  /** Reports the parts that can change the answer as gaps, and the others as notices. */
-  public UnexaminedParts report(Question question) throws IOException {
+  /** Makes gaps of the parts that can change the answer. {@link #warn} names them. */
+  public UnexaminedParts asGaps(Question question) {
     List<Gap> found = program.gaps().accepted().mark(Unexamined.gaps(parts, question));
     gaps.addAll(found);
     program.gaps().addShown(found);
-    return warn();
+    return this;
   }
 
-  /** Only prints notices, for a command whose result does not depend on the guest's files. */
+  /** Prints one warning for each reason, followed by the {@link #suggestRemedy suggestion}. */
   public UnexaminedParts warn() throws IOException {
     program.gaps().warn(parts.stream().map(Unexamined::gap).toList());
     suggestRemedy();

@@ -1,5 +1,8 @@
 package io.intarsia.catalog;
 
+import java.util.List;
+import java.util.Set;
+
 /**
  * The gaps that a user has accepted.
  *

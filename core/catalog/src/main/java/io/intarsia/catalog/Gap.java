@@ -1,5 +1,8 @@
 package io.intarsia.catalog;
 
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Work that was asked for but left out, and that can change the result. A command exits with status
  * 5 unless its gaps are accepted.
@@ -36,7 +39,9 @@ public record Gap(
 
   /** The reason, preceded by the image and the version. */
   public String warning() {
-    return image.isEmpty() ? reason : image + (version == null ? "" : "@" + version) + ": " + reason;
+    return image.isEmpty()
+        ? reason
+        : image + (version == null ? "" : "@" + version) + ": " + reason;
   }
 
   /** The warning, followed by what accepts the gap. */

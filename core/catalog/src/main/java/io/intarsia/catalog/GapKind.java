@@ -1,5 +1,7 @@
 package io.intarsia.catalog;
 
+import java.util.Locale;
+
 /** What a {@link Gap} leaves out. */
 public enum GapKind {
   // Reading the files of a version
@@ -14,6 +16,8 @@ public enum GapKind {
   CONTENT,
   /** A package database that could not be read completely. */
   PACKAGE_DATABASE,
+  /** Files that the full-text index lacks. */
+  TEXT_INDEX,
 
   // Scans and updates
 

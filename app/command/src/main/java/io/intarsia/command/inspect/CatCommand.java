@@ -5,6 +5,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.reference.PathReference;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -26,7 +27,7 @@ public final class CatCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    unexamined(library).of(path.get()).warn();
+    unexamined(library).of(path.get()).asGaps(Question.ENTRIES).warn();
     OutputStream out = new BufferedOutputStream(program.streams().out(), BUFFER_BYTES);
     library.cat(path.get(), out);
     out.flush();

@@ -12,6 +12,8 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.coverage.Question;
+import io.intarsia.library.coverage.Relevance;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.reference.ImageReference;
@@ -85,15 +87,17 @@ public final class CompareCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    UnexaminedParts unexamined = unexamined(library);
-    for (Side side : List.of(a.get(), b.get())) {
-      if (side.path == null) {
-        unexamined.of(side.image);
-      } else {
-        unexamined.of(side.path);
-      }
-    }
-    unexamined.warn();
+    Relevance relevance = new Relevance(library.coverage());
+    PathReference left = a.get().path;
+    PathReference right = b.get().path;
+    UnexaminedParts unexamined =
+        unexamined(library)
+            .of(
+                left == null || right == null
+                    ? relevance.ofComparison(a.get().image, b.get().image)
+                    : relevance.ofComparison(left, right))
+            .asGaps(packages.get() ? Question.TREE : Question.CONTENTS)
+            .warn();
     if (packages.get()) {
       comparePackages(library);
     } else if (patch.get()) {
@@ -143,7 +147,7 @@ public final class CompareCommand extends LibraryCommand {
 
   private List<InstalledPackage> packages(LibraryServices library, Side side) throws IOException {
     InstalledSoftware software = library.software(side.image);
-    software.notes().forEach(note -> program.note(side.image + ": " + note));
+    unexamined(library).of(side.image, software).asGaps(Question.TREE).warn();
     return software.packages();
   }
 

@@ -15,6 +15,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractPreview;
@@ -68,8 +69,8 @@ public final class ExtractCommand extends LibraryCommand {
             + " [...]. Ownership, device files and attributes are preserved as far as your"
             + " privileges allow. Nothing is written outside DIR.",
         "Files that cannot be extracted are reported and skipped; placeholders and missing mounts"
-            + " are named first. The exit status is 1 if a"
-            + " file could not be written, and 3 if a file is damaged in the store.");
+            + " are named first. The exit status is 1 if a file could not be written, 3 if a file"
+            + " is damaged in the store, and 5 if a partition or mount was left out.");
     withoutOtherStoreWarning();
     synopsis("NAME[@V]:[PART:]/path... DIR");
     examples(
@@ -118,7 +119,7 @@ public final class ExtractCommand extends LibraryCommand {
     for (PathReference each : paths()) {
       unexamined.of(each);
     }
-    unexamined.withoutMounts().warn();
+    unexamined.asGaps(Question.TREE).withoutMounts().warn();
     List<PathReference> expanded = new ArrayList<>();
     for (PathReference each : paths()) {
       expanded.addAll(library.expand(each));

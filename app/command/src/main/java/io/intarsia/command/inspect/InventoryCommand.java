@@ -9,6 +9,7 @@ import io.intarsia.command.terminal.FileArguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import java.io.IOException;
 
 public final class InventoryCommand extends LibraryCommand {
@@ -21,22 +22,24 @@ public final class InventoryCommand extends LibraryCommand {
   private final Argument<Boolean> partsOnly =
       flag(
           "--parts-only",
-          "Write only the per-version files, not the combined packages.csv and files.csv. Useful for large stores.");
+          "Write only the per-version files, not the combined packages.csv and files.csv. Useful"
+              + " for large stores.");
 
   private final Argument<Boolean> spreadsheet =
       flag(
           "--spreadsheet",
-          "For Excel and LibreOffice: put an apostrophe before any text that looks like a formula.");
+          "For Excel and LibreOffice: put an apostrophe before any text that looks like a"
+              + " formula.");
 
   public InventoryCommand(Intarsia program) {
     super(
         program,
         "Export the file and package lists of all versions to CSV files.",
-        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can query them with"
-            + " tools such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
-            + " rows, split into one file per version.",
-        "When you run the command again, it processes only the new versions and deletes the CSV files of removed"
-            + " versions.");
+        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can"
+            + " query them with tools such as DuckDB, SQLite or Spark. The subdirectories"
+            + " DIR/packages and DIR/files contain the same rows, split into one file per version.",
+        "When you run the command again, it processes only the new versions and deletes the CSV"
+            + " files of removed versions.");
     withoutOtherStoreWarning();
     examples(
         "intarsia inventory tables",
@@ -54,7 +57,7 @@ public final class InventoryCommand extends LibraryCommand {
             partsOnly.get());
     InventoryExport.Result result =
         new InventoryExport(library, request, program::note).run(program.progress());
-    unexamined(library).ofImages(null, !defaultOnly.get(), _ -> true).warn();
+    unexamined(library).ofImages(null, !defaultOnly.get(), _ -> true).asGaps(Question.TREE).warn();
     report(result);
     return result.damaged() == 0 ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }

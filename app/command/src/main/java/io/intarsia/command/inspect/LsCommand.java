@@ -9,6 +9,7 @@ import io.intarsia.command.report.FileReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
@@ -24,8 +25,9 @@ public final class LsCommand extends LibraryCommand {
           text ->
               Converters.imagePath(
                   text.matches("[^:/]+:?") ? text.replaceFirst(":?$", ":/") : text),
-          "A path in a version. Give only NAME[@V] to list the root directory. PART is a partition or volume from"
-              + " 'intarsia show', such as p1; the default is the root file system.");
+          "A path in a version. Give only NAME[@V] to list the root directory. PART is a partition"
+              + " or volume from 'intarsia show', such as p1; the default is the root file"
+              + " system.");
   private final Argument<Integer> maxResults = option(ResultLimit.option());
   private final Argument<Boolean> isEncoded = flag(EncodedPaths.option());
 
@@ -46,7 +48,11 @@ public final class LsCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    UnexaminedParts unexamined = unexamined(library).of(path()).warn();
+    UnexaminedParts unexamined =
+        unexamined(library)
+            .of(path())
+            .asGaps(recursive.get() ? Question.TREE : Question.ENTRIES)
+            .warn();
     List<Unexamined> warned = unexamined.all();
     List<Unexamined> unreported = new ArrayList<>(warned);
     printResult(

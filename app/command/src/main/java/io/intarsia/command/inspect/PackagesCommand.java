@@ -8,6 +8,7 @@ import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
@@ -49,7 +50,8 @@ public final class PackagesCommand extends LibraryCommand {
     super(
         program,
         "List the packages installed in an image version.",
-        "Includes system packages and Windows programs, as well as Python, Node, Java, Ruby and Go packages.");
+        "Includes system packages and Windows programs, as well as Python, Node, Java, Ruby and Go"
+            + " packages.");
     withoutOtherStoreWarning();
     examples(
         "intarsia packages debian",
@@ -83,6 +85,7 @@ public final class PackagesCommand extends LibraryCommand {
       unexamined.of(image.get());
       add(report, unexamined, library, image.get());
     }
+    unexamined.asGaps(Question.TREE);
     if (report.isEmpty() && !program.json()) {
       program.hint("no packages found");
     } else {

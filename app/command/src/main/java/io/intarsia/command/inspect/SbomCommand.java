@@ -6,6 +6,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.OutputGuard;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -95,7 +96,13 @@ public final class SbomCommand extends LibraryCommand {
     }
     InstalledSoftware software = library.software(version);
     List<String> notes =
-        unexamined(library).of(version, software).of(version).warn().all().stream()
+        unexamined(library)
+            .of(version, software)
+            .of(version)
+            .asGaps(Question.TREE)
+            .warn()
+            .all()
+            .stream()
             .map(Unexamined::message)
             .toList();
     return new Bill(

@@ -10,10 +10,13 @@ import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.report.SearchReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.FileRanges;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
+import io.intarsia.library.coverage.Relevance;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
@@ -66,7 +69,8 @@ public final class SearchCommand extends LibraryCommand {
           "--changed",
           "DATE",
           FileRanges::time,
-          "Find files by modification time (UTC), such as '>2026-12-01' or 2026-12-01..2026-12-24.");
+          "Find files by modification time (UTC), such as '>2026-12-01' or"
+              + " 2026-12-01..2026-12-24.");
   private final Argument<String> owner =
       option(
           "--owner",
@@ -77,8 +81,9 @@ public final class SearchCommand extends LibraryCommand {
           "--mode",
           "MODE",
           FileRanges::mode,
-          "Find files by permission bits: 0644 matches exactly that mode, /6000 matches if any of those"
-              + " bits is set, and -022 matches if all of those bits are set. Write the last form as --mode=-022.");
+          "Find files by permission bits: 0644 matches exactly that mode, /6000 matches if any of"
+              + " those bits is set, and -022 matches if all of those bits are set. Write the last"
+              + " form as --mode=-022.");
   private final Argument<Boolean> setuid =
       flag("--setuid", "Find files that have the setuid bit set.");
 
@@ -87,8 +92,9 @@ public final class SearchCommand extends LibraryCommand {
           described(
                   "--package",
                   "PACKAGE",
-                  "Find image versions in which PACKAGE is installed. Examples: 'openssl<3.0.15', 'openssl>=3,<3.0.15',"
-                      + " 'python:requests'. If you repeat the option, all the packages must be installed.")
+                  "Find image versions in which PACKAGE is installed. Examples: 'openssl<3.0.15',"
+                      + " 'openssl>=3,<3.0.15', 'python:requests'. If you repeat the option, all"
+                      + " the packages must be installed.")
               .auxiliaryTypes(PackageCondition.class)
               .converters(text -> Converters.parsed(() -> PackageCondition.parse(text))));
 
@@ -98,10 +104,10 @@ public final class SearchCommand extends LibraryCommand {
     super(
         program,
         "Find files or packages across all images.",
-        "Finds files in all versions by name, checksum, text or attributes. A file must match all of the given"
-            + " conditions. Each result shows the size, the modification time and the newest version that contains"
-            + " the file.",
-        "--text uses a full-text index. Run 'intarsia reindex --text' to create or update that index.");
+        "Finds files in all versions by name, checksum, text or attributes. A file must match all"
+            + " of the given conditions. Each result shows the size, the modification time and the"
+            + " newest version that contains the file.",
+        "--text uses a full-text index, which 'intarsia reindex --text' creates.");
     withoutOtherStoreWarning();
     examples(
         "intarsia search 'libssl*'",
@@ -122,8 +128,7 @@ public final class SearchCommand extends LibraryCommand {
             : null;
     Predicate<@Nullable Integer> isSelected =
         version -> selectedVersion == null || selectedVersion.equals(version);
-    UnexaminedParts unexamined =
-        unexamined(library).ofImages(imageName(), !defaultOnly.get(), isSelected);
+    UnexaminedParts unexamined = unexamined(library);
     if (packages.get().isEmpty()) {
       searchFiles(library, isSelected, unexamined);
     } else {
@@ -160,6 +165,7 @@ public final class SearchCommand extends LibraryCommand {
       LibraryServices library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     PackagesReport report = new PackagesReport(true);
+    unexamined.ofImages(imageName(), !defaultOnly.get(), isSelected);
     library.searchPackages(
         new PackageQuery(packages.get(), imageName(), !defaultOnly.get()),
         (version, installed) -> {
@@ -168,6 +174,7 @@ public final class SearchCommand extends LibraryCommand {
           }
         });
     unexamined.ofPackages(imageName(), !defaultOnly.get(), isSelected);
+    unexamined.asGaps(Question.TREE);
     if (report.isEmpty() && !program.json()) {
       program.hint(
           packages.get().size() == 1
@@ -182,10 +189,17 @@ public final class SearchCommand extends LibraryCommand {
       LibraryServices library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     SearchQuery query = query();
+    List<ImageReference> unindexed = new TextCatchUp(program, library).run(query, isSelected);
+    unexamined.of(
+        new Relevance(library.coverage())
+            .ofSearch(query, unindexed).stream()
+                .filter(part -> isSelected.test(part.version().version()))
+                .toList());
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
         search(library, query, isSelected, hit -> beginHit(json, hit).endObject());
+        addUnhashed(library, query, isSelected, unexamined);
         unexamined.addTo(json, part -> beginEmptyHit(json, part));
         json.endArray();
       }
@@ -199,44 +213,37 @@ public final class SearchCommand extends LibraryCommand {
                   .formatted(glob.get()));
         }
       }
+      addUnhashed(library, query, isSelected, unexamined);
     }
-    warnIfNotHashed(
-        UnhashedFiles.after(
-            query, (large, visitor) -> search(library, large, isSelected, visitor)));
-    if (query.text() != null) {
-      warnIfNotIndexed(
-          library.withUnreadText(query).stream()
-              .filter(each -> isSelected.test(each.version()))
+  }
+
+  /** Completes the gaps after a search, which may have computed missing checksums. */
+  private void addUnhashed(
+      LibraryServices library,
+      SearchQuery query,
+      Predicate<@Nullable Integer> isSelected,
+      UnexaminedParts unexamined)
+      throws IOException {
+    List<SearchHit> files =
+        UnhashedFiles.after(query, (large, visitor) -> search(library, large, isSelected, visitor));
+    String count = Counts.text(files.size(), "large file", "large files");
+    if (size.isAbsent() && !files.isEmpty()) {
+      program.note(
+          "skipped "
+              + count
+              + " whose SHA-256 is unknown; to search large files too, add --size with the size of"
+              + " the file you are looking for");
+    } else {
+      String reason =
+          "cannot compute the SHA-256 of " + count + ": the store is read-only or damaged";
+      unexamined.of(
+          files.stream()
+              .map(hit ->
+                  Unexamined.ofContent(
+                      new ImageReference(hit.image(), hit.version()), hit.partition(), reason))
               .toList());
     }
-  }
-
-  private void warnIfNotHashed(List<SearchHit> files) {
-    if (files.isEmpty()) {
-      return;
-    }
-    String count = files.size() == 1 ? "1 large file" : files.size() + " large files";
-    program.note(
-        size.isAbsent()
-            ? "skipped "
-                + count
-                + " whose SHA-256 is unknown; to search large files too, add --size with the size of the file you are looking for"
-            : "cannot compute the SHA-256 of " + count + ": the store is read-only or damaged");
-  }
-
-  private void warnIfNotIndexed(List<ImageReference> versions) {
-    if (!versions.isEmpty()) {
-      ImageReference first = versions.getFirst();
-      program.note(
-          "the full-text index is incomplete for %s; %s"
-              .formatted(
-                  versions.size() == 1
-                      ? first.name() + "@" + first.version()
-                      : versions.size() + " versions",
-                  program.stores().server() == null
-                      ? "run 'intarsia reindex --text' to update it"
-                      : "the server will update it shortly"));
-    }
+    unexamined.asGaps(Relevance.question(query));
   }
 
   private SearchQuery query() {

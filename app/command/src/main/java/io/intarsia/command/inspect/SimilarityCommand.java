@@ -12,6 +12,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.similarity.SharedBytes;
@@ -58,7 +59,8 @@ public final class SimilarityCommand extends LibraryCommand {
   protected void check() {
     refuseIf(
         !by.isAbsent() && images.get().size() == 1,
-        "--by system needs at least two images; name several, or omit the names to compare all images");
+        "--by system needs at least two images; name several, or omit the names to compare all"
+            + " images");
   }
 
   @Override
@@ -74,6 +76,7 @@ public final class SimilarityCommand extends LibraryCommand {
     for (ImageReference each : images.get()) {
       unexamined.of(each);
     }
+    unexamined.asGaps(Question.TREE);
     printList(all, (json, each) -> json(json, each, unexamined), text -> text(text, all));
     unexamined.warn();
     return ExitStatus.DONE;

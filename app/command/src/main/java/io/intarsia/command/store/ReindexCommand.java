@@ -13,6 +13,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.Understood;
 import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.search.TextIndexed;
 import java.io.IOException;
@@ -35,8 +36,9 @@ public final class ReindexCommand extends LibraryCommand {
     super(
         program,
         "Rebuild the file listings of stored versions.",
-        "Run this command after upgrading to a release of Intarsia that can read more file systems, or to add a"
-            + " listing that was left out for lack of memory. The contents of the disks do not change.",
+        "Run this command after upgrading to a release of Intarsia that can read more file systems,"
+            + " or to add a listing that was left out for lack of memory. The contents of the disks"
+            + " do not change.",
         "The exit status is 1 if a listing is still missing for lack of memory.");
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");
   }
@@ -55,16 +57,23 @@ public final class ReindexCommand extends LibraryCommand {
     return text.get() ? indexText(library) : reindex(library);
   }
 
-  private int indexText(LibraryServices library) throws IOException {
+  /** Completes the full-text index, and returns what that has added. */
+  public static TextIndexed indexText(LibraryServices library, Progress progress)
+      throws IOException {
     long files = 0;
     long bytes = 0;
     TextIndexed batch;
     do {
-      batch = library.indexText(BATCH_BYTES, program.progress());
+      batch = library.indexText(BATCH_BYTES, progress);
       files += batch.files();
       bytes += batch.bytes();
     } while (batch.filesLeft() > 0);
-    printIndexed(files, bytes);
+    return new TextIndexed(files, bytes, 0);
+  }
+
+  private int indexText(LibraryServices library) throws IOException {
+    TextIndexed added = indexText(library, program.progress());
+    printIndexed(added.files(), added.bytes());
     return ExitStatus.DONE;
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.reference.NameBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -41,7 +42,9 @@ public final class JsonOutput implements AutoCloseable {
    *     the caller has written that key
    * @param gaps precede the warnings, unless there are none
    */
-  public JsonOutput(OutputStream out, Supplier<List<String>> warnings, Supplier<List<Gap>> gaps) { this.warnings = warnings; this.gaps = gaps;
+  public JsonOutput(OutputStream out, Supplier<List<String>> warnings, Supplier<List<Gap>> gaps) {
+    this.warnings = warnings;
+    this.gaps = gaps;
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.generator =
         JsonFactory.builder()

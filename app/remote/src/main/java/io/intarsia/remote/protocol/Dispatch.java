@@ -176,6 +176,7 @@ public final class Dispatch {
       case COVERAGE_VERSION -> result = coverage().ofVersion(arg());
       case COVERAGE_PATH -> result = coverage().ofPath(arg());
       case COVERAGE_IMAGES -> result = coverage().ofImages(arg(), booleanArg());
+      case COVERAGE_SAME_UNREAD -> result = coverage().sameUnread(arg(), arg());
       case COVERAGE_PACKAGES -> result = coverage().ofPackages(arg(), booleanArg());
       case QUICK_SOFTWARE -> result = inspection().softwareWithoutSearch(arg());
       case DIFFERENCES -> inspection().differences(arg(), arg(), arg(), arg());

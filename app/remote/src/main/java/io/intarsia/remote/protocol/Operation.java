@@ -139,6 +139,7 @@ public enum Operation {
   COVERAGE_PATH(Coverage.class),
   COVERAGE_IMAGES(Coverage.class),
   COVERAGE_PACKAGES(Coverage.class),
+  COVERAGE_SAME_UNREAD(Coverage.class),
   ALL_VERSIONS(Inspection.class),
   IMAGES_WITH_NOTE(Inspection.class),
   QUICK_SOFTWARE(Inspection.class),

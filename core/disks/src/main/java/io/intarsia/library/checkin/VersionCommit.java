@@ -13,6 +13,7 @@ import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.service.ManifestCopies;
@@ -119,7 +120,8 @@ record VersionCommit(
                           stored.dropped(),
                           null,
                           request.keepFile(),
-                          trust(catalog), TaggedFields.NONE);
+                          trust(catalog),
+                          TaggedFields.NONE);
                   return isHeldBack
                           || request.keepDefault()
                           || isOvertaken(catalog.image(request.name()))

@@ -46,9 +46,10 @@ public final class CompareVersions {
     VersionTree left = new VersionTree(workspace, VersionFinder.version(workspace, a));
     VersionTree right = after(left, workspace, b);
     return new FoundDifferences(
-        right.reader()::readObject,
-        pairs(roots(left.fileSystems()), roots(right.fileSystems())),
-        FoundDifferences.MAX_KEPT);
+            right.reader()::readObject,
+            pairs(roots(left.fileSystems()), roots(right.fileSystems())),
+            FoundDifferences.MAX_KEPT)
+        .withUnread(UnreadComparison.of(workspace, a, b).different());
   }
 
   /** The tree of the second version, whose reader has the directories of the first too. */

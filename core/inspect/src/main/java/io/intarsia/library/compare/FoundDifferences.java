@@ -5,6 +5,7 @@ import io.intarsia.library.compare.FileDifference.Kind;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ObjectSource;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class FoundDifferences {
   private final ObjectSource objects;
   private final List<EntryPair> roots;
   private final List<EntryPair> kept = new ArrayList<>();
+  private List<String> unread = List.of();
   private boolean isKept = true;
 
   FoundDifferences(ObjectSource objects, List<EntryPair> roots, int maxKept) throws IOException {
@@ -36,6 +38,12 @@ public final class FoundDifferences {
         kept.add(pair);
       }
     }
+  }
+
+  /** Adds places without a file listing whose bytes differ. They follow the modified files. */
+  FoundDifferences withUnread(List<String> names) {
+    unread = names;
+    return this;
   }
 
   /** Visits the modified entries and those of the given kinds, and possibly others. */
@@ -63,6 +71,10 @@ public final class FoundDifferences {
               visitor.found(difference);
             }
           });
+      for (String name : kinds.contains(Kind.MODIFIED) ? unread : List.<String>of()) {
+        byte[] path = (name + ":").getBytes(StandardCharsets.UTF_8);
+        visitor.found(new FileDifference(Kind.MODIFIED, path, List.of("content")));
+      }
     }
   }
 

@@ -21,6 +21,9 @@ public interface Coverage {
   /** What was not examined in the versions that a search covers; a null image means all images. */
   List<Unexamined> ofImages(@Nullable String image, boolean allVersions) throws IOException;
 
+  /** The names of the places that have no listing, but the same bytes in both versions. */
+  List<String> sameUnread(ImageReference a, ImageReference b) throws IOException;
+
   /** The package databases of those versions that could not be read completely. */
   List<Unexamined> ofPackages(@Nullable String image, boolean allVersions) throws IOException;
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.coverage;
 
+import io.intarsia.library.compare.UnreadComparison;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.VersionCoverage;
@@ -82,6 +83,11 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     });
   }
 
+  @Override
+  public List<String> sameUnread(ImageReference a, ImageReference b) throws IOException {
+    return workspaces.call(workspace -> UnreadComparison.of(workspace, a, b).same());
+  }
+
   private static List<UnreadPlace> cached(
       Workspace workspace, DerivedFacts facts, VersionFinder.Found version) throws IOException {
     byte[] known = facts.find(version.manifest(), KIND);
@@ -93,7 +99,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
         Texts.write(body, each.name());
         Texts.write(body, each.kind().name());
         Texts.write(body, each.message());
-Texts.write(body, each.reach().name());
+        Texts.write(body, each.reach().name());
       }
       if (!coverage.metDamage()) {
         facts.put(version.manifest(), KIND, body.toByteArray());
@@ -104,7 +110,11 @@ Texts.write(body, each.reach().name());
     BodyReader body = new BodyReader(known, 0, known.length);
     while (body.remaining() > 0) {
       found.add(
-          new UnreadPlace(Texts.read(body), Kind.valueOf(Texts.read(body)), Texts.read(body), UnreadPlace.Reach.valueOf(Texts.read(body))));
+          new UnreadPlace(
+              Texts.read(body),
+              Kind.valueOf(Texts.read(body)),
+              Texts.read(body),
+              UnreadPlace.Reach.valueOf(Texts.read(body))));
     }
     return found;
   }

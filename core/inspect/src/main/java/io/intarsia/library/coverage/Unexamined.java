@@ -1,29 +1,52 @@
 package io.intarsia.library.coverage;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.UnreadPlace.Reach;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a version whose files are missing or uncertain.
  *
  * @param version with its number
- * @param partition the partition, volume, disk or mount point; empty for a package database
+ * @param partition the partition, volume, disk or mount point; empty for a package database or the
+ *     full-text index
  * @param message a complete clause that names the part and gives the reason
  * @param isUnread whether it is a part of a disk, and none of its files are known
  * @param reach null stands for any answer
  */
 public record Unexamined(
-    ImageReference version, String partition, String message, boolean isUnread, Kind kind, @Nullable Reach reach) {
+    ImageReference version,
+    String partition,
+    String message,
+    boolean isUnread,
+    Kind kind,
+    @Nullable Reach reach) {
 
   public static Unexamined of(ImageReference version, UnreadPlace place) {
-    return new Unexamined(version, place.name(), place.message(), place.isUnread(), place.kind(), place.reach());
+    return new Unexamined(
+        version, place.name(), place.message(), place.isUnread(), place.kind(), place.reach());
   }
 
   /** A package database that could not be read completely. */
   public static Unexamined ofPackages(ImageReference version, String message) {
     return new Unexamined(version, "", message, false, Kind.PACKAGES, Reach.PATH);
+  }
+
+  /** A version that the full-text index does not cover completely. */
+  static Unexamined ofText(ImageReference version) {
+    String message = "the full-text index is incomplete";
+    return new Unexamined(version, "", message, false, Kind.TEXT_INDEX, Reach.PATH);
+  }
+
+  /** A partition with files whose contents a search could not check. */
+  public static Unexamined ofContent(ImageReference version, String partition, String message) {
+    return new Unexamined(version, partition, message, false, Kind.ABSENT_DATA, Reach.PATH);
   }
 
   /** Whether it is a mount that was not followed. */
@@ -43,6 +66,11 @@ public record Unexamined(
         && (kind != Kind.ABSENT_DATA || question == Question.CONTENTS);
   }
 
+  /** This part, known not to change the answer. */
+  Unexamined irrelevant() {
+    return new Unexamined(version, partition, message, isUnread, kind, Reach.NONE);
+  }
+
   public Gap gap() {
     GapKind gapKind =
         switch (kind) {
@@ -51,8 +79,9 @@ public record Unexamined(
           case ABSENT_DATA -> GapKind.CONTENT;
           case MOUNT -> GapKind.MOUNT;
           case PACKAGES -> GapKind.PACKAGE_DATABASE;
+          case TEXT_INDEX -> GapKind.TEXT_INDEX;
         };
-    String name = kind == Kind.PACKAGES ? "packages" : partition;
+    String name = partition.isEmpty() ? gapKind.word() : partition;
     return Gap.of(gapKind, version.name(), version.version(), name, message);
   }
 

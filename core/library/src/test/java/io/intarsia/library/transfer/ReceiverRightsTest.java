@@ -292,7 +292,8 @@ class ReceiverRightsTest {
         List.of(),
         null,
         null,
-        null, null);
+        null,
+        null);
   }
 
   private static void assertRejected(Transfer receiver, byte[] batch) {

@@ -8,6 +8,7 @@ import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.service.ManifestCopies;
@@ -88,6 +89,14 @@ record OrphanedVersions(Workspace workspace) {
             List.of(),
             List.of());
     return new VersionRecord(
-        added, List.of(), List.of(), 0, List.of(), null, false, VersionTrust.UNKNOWN, TaggedFields.NONE);
+        added,
+        List.of(),
+        List.of(),
+        0,
+        List.of(),
+        null,
+        false,
+        VersionTrust.UNKNOWN,
+        TaggedFields.NONE);
   }
 }

@@ -14,6 +14,7 @@ import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
@@ -144,7 +145,8 @@ record Finishing(
       throw new LibraryException(
           "the name '"
               + name
-              + "' belongs to a different image at the destination; choose another name with --as NAME");
+              + "' belongs to a different image at the destination; choose another name with --as"
+              + " NAME");
     }
     return null;
   }
@@ -209,7 +211,8 @@ record Finishing(
             sent.dropped(),
             null,
             keepsFile || !isConsecutive,
-            trust(catalog, added), Objects.requireNonNullElse(sent.fields(), TaggedFields.NONE));
+            trust(catalog, added),
+            Objects.requireNonNullElse(sent.fields(), TaggedFields.NONE));
     if (sent.isCheckIn()) {
       return entry;
     }

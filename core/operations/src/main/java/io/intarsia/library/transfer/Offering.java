@@ -99,7 +99,8 @@ final class Offering {
             entry.dropped(),
             neighbors(order),
             ReceivedStatus.toSend(new ReleaseStates(catalog), image, version),
-            trust(), entry.fields().isEmpty() ? null : entry.fields());
+            trust(),
+            entry.fields().isEmpty() ? null : entry.fields());
     return new Offer(
         sent,
         similar(nearest, ancestors, fileSystems),

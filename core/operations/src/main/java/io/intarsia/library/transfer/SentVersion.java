@@ -6,6 +6,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionTrust;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +52,8 @@ public record SentVersion(
     List<Dropped> dropped,
     @Nullable Neighbors neighbors,
     @Nullable VersionStatus status,
-    @Nullable VersionTrust trust, @Nullable TaggedFields fields) {
+    @Nullable VersionTrust trust,
+    @Nullable TaggedFields fields) {
 
   public SentVersion {
     siblings = List.copyOf(siblings);
@@ -94,7 +96,8 @@ public record SentVersion(
         dropped,
         neighbors,
         status,
-        trust, fields);
+        trust,
+        fields);
   }
 
   /** A copy with new siblings, ancestors and trust, and no author. */
@@ -118,7 +121,8 @@ public record SentVersion(
         dropped,
         null,
         status != null && status.state().wasNeverReleased() ? status : null,
-        ofSource, fields);
+        ofSource,
+        fields);
   }
 
   /**

@@ -5,7 +5,8 @@ public final class TooNewException extends StoreException {
   private static final int MAX_NAME_LENGTH = 100;
 
   public TooNewException(String file, int found, int newestKnown) {
-    this(file
+    this(
+        file
             + " has format version "
             + found
             + ", but this program supports only versions up to "

@@ -1,7 +1,20 @@
 package io.intarsia.library.guest;
 
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.manifest.DirectoryCursor;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.UnreadPlace.Reach;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a place that was not read can change what a version shows at or below a path.

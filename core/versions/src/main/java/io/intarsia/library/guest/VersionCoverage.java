@@ -112,7 +112,7 @@ public final class VersionCoverage {
   private List<UnreadPlace> ofAllPlaces() throws IOException {
     List<UnreadPlace> found = unlisted(_ -> true);
     for (StoredPlace place : image.places()) {
-      found.addAll(ofListing(place));
+      found.addAll(ofListing(place, false));
     }
     return found;
   }
@@ -120,14 +120,15 @@ public final class VersionCoverage {
   /** What affects one place, and the given entry of it if there is one. */
   private List<UnreadPlace> ofPlace(String name, @Nullable MountedPath file) throws IOException {
     StoredPlace place = image.place(name);
+    boolean isFile = file != null && file.entry().type() != FileType.DIRECTORY;
     List<UnreadPlace> found =
         unlisted(each ->
             each.isUnread()
                 && (each.name().equals(name) || (place != null && mayMirror(each, place))));
     if (place != null) {
-      found.addAll(ofListing(place));
+      found.addAll(ofListing(place, isFile));
     }
-    if (file != null && file.entry().type() != FileType.DIRECTORY) {
+    if (isFile) {
       found.removeIf(each -> each.kind() == Kind.ABSENT_DATA); // reading such a file fails
     }
     return found;
@@ -156,7 +157,10 @@ public final class VersionCoverage {
     return system.unfollowed().stream().filter(isWanted).map(VersionCoverage::describe).toList();
   }
 
-  private List<UnreadPlace> ofListing(StoredPlace place) throws IOException {
+  /**
+   * @param isFile whether the question concerns only one file, which is listed
+   */
+  private List<UnreadPlace> ofListing(StoredPlace place, boolean isFile) throws IOException {
     FileSystemManifest fs = place.fileSystem();
     if (fs == null) {
       return List.of();
@@ -170,7 +174,9 @@ public final class VersionCoverage {
     }
     List<ListingGap> gaps =
         fs.gaps() != null ? fs.gaps() : recordsGaps ? List.of() : legacyGaps(place, fs);
-    return gaps.stream().map(gap -> describe(place.name(), fs.type(), gap)).toList();
+    return gaps.stream()
+        .map(gap -> describe(place.name(), fs.type(), gap).limitedTo(reach(gap, isFile)))
+        .toList();
   }
 
   private List<ListingGap> legacyGaps(StoredPlace place, FileSystemManifest fs) throws IOException {
@@ -208,8 +214,15 @@ public final class VersionCoverage {
                   .formatted(type, gap.detail());
         };
     Kind kind = gap.cause() == ListingGap.Cause.ABSENT_DATA ? Kind.ABSENT_DATA : Kind.PARTIAL;
-    // Every backup of a running Windows has such a log, and its disk is exact.
-    Reach reach = gap.cause() == ListingGap.Cause.UNAPPLIED_CHANGES ? Reach.NONE : Reach.PATH;
-    return new UnreadPlace(place, kind, place + " was not examined completely: " + reason, reach);
+    return new UnreadPlace(place, kind, place + " was not examined completely: " + reason);
+  }
+
+  private static Reach reach(ListingGap gap, boolean isFile) {
+    return switch (gap.cause()) {
+      // Every backup of a running Windows has such a log, and its disk is exact.
+      case UNAPPLIED_CHANGES -> Reach.NONE;
+      case READ_ERROR -> isFile ? Reach.NONE : Reach.PATH;
+      case ABSENT_DATA, SECOND_SIGNATURE -> Reach.PATH;
+    };
   }
 }

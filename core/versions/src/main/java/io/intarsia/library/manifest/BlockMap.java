@@ -80,6 +80,11 @@ public final class BlockMap {
     return diskSize;
   }
 
+  /** The segment object that covers an offset of the disk; null if the segment is all zeros. */
+  public @Nullable Fingerprint segmentAt(long offset) throws IOException {
+    return sharedSegments((int) (offset / NODE_BYTES))[indexInNode(offset)];
+  }
+
   private static int indexInNode(long offset) {
     return (int) (offset % NODE_BYTES / SEGMENT_BYTES);
   }

@@ -1,5 +1,7 @@
 package io.intarsia.library.record;
 
+import java.util.List;
+
 /**
  * The declaration of a tagged field; see docs/internals/formats/record.md. A name is never reused
  * with another meaning.

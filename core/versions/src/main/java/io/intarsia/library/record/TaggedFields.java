@@ -1,5 +1,12 @@
 package io.intarsia.library.record;
 
+import io.intarsia.store.RecordLog;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.StoreException;
+import io.intarsia.store.error.TooNewException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

@@ -27,7 +27,8 @@ public record VersionRecord(
     List<Dropped> dropped,
     @Nullable RecordAuthor author,
     boolean keepsFile,
-    @Nullable VersionTrust trust, TaggedFields fields) {
+    @Nullable VersionTrust trust,
+    TaggedFields fields) {
   /** The note that stands in for a trust below that of an administrator. */
   public static final String TRUST_OMITTED =
       "its origin was not recorded, because the cluster still listed an older release";
@@ -62,7 +63,8 @@ public record VersionRecord(
     if (trust != null && !trust.equals(VersionTrust.ADMINISTRATOR)) {
       all.add(TRUST_OMITTED);
     }
-    return new VersionRecord(change, leftOut, all, droppedBytes, dropped, author, keepsFile, null, fields);
+    return new VersionRecord(
+        change, leftOut, all, droppedBytes, dropped, author, keepsFile, null, fields);
   }
 
   public static VersionRecord of(CatalogChange change) {
@@ -71,6 +73,7 @@ public record VersionRecord(
 
   /** A record of a change that stores no data, with notes. */
   public static VersionRecord of(CatalogChange change, List<String> notes) {
-    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false, null, TaggedFields.NONE);
+    return new VersionRecord(
+        change, List.of(), notes, 0, List.of(), null, false, null, TaggedFields.NONE);
   }
 }

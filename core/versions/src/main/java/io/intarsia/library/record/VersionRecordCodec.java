@@ -11,8 +11,10 @@ import io.intarsia.library.manifest.Texts;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.StoreException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -256,7 +258,8 @@ public final class VersionRecordCodec {
       TaggedFields fields = TaggedFields.NONE;
       if (prefix == TAGGED_PREFIX) {
         fields =
-            new TaggedFields(new String(body.bytes(TaggedFields.MAX_BYTES), StandardCharsets.UTF_8));
+            new TaggedFields(
+                new String(body.bytes(TaggedFields.MAX_BYTES), StandardCharsets.UTF_8));
         fields.requireKnown(); // first, since such a field may change how the rest is read
         prefix = body.u8();
       }
@@ -350,7 +353,8 @@ public final class VersionRecordCodec {
               readDropped(body),
               author,
               keepsFile,
-              trust, fields);
+              trust,
+              fields);
       body.end();
       return entry;
     } catch (IllegalArgumentException e) {

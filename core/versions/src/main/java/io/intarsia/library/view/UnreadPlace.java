@@ -27,7 +27,6 @@ public record UnreadPlace(String name, Kind kind, String message, Reach reach) {
     return most.compareTo(reach) > 0 ? new UnreadPlace(name, kind, message, most) : this;
   }
 
-
   /** How a place affects the files that are shown. Clients reject kinds they do not know. */
   public enum Kind {
     /** None of its files are known, and it could be the root file system. */
@@ -49,7 +48,9 @@ public record UnreadPlace(String name, Kind kind, String message, Reach reach) {
     UNCERTAIN_SYSTEM,
 
     /** It is a package database that could not be read completely. */
-    PACKAGES
+    PACKAGES,
+    /** The full-text index lacks some of its files. Only clients use this kind. */
+    TEXT_INDEX
   }
 
   public static UnreadPlace unread(String name, Kind kind, String reason) {

@@ -10,6 +10,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.record.StatusChangeCodec;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.release.ReleaseRules;
@@ -52,7 +53,8 @@ record RecordCommit(
     if (drafts.isEmpty()) {
       return drafts;
     }
-    List<VersionRecord> entries = readableByAll(withReadableFields(new ReleaseRules(current, author).complete(drafts)));
+    List<VersionRecord> entries =
+        readableByAll(withReadableFields(new ReleaseRules(current, author).complete(drafts)));
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());

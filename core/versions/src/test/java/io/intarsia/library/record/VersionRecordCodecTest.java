@@ -19,6 +19,7 @@ import io.intarsia.library.fixture.Damage;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +89,8 @@ class VersionRecordCodecTest {
         dropped,
         random.nextBoolean() ? null : new RecordAuthor(text(random), time(random)),
         false,
-        null, TaggedFields.NONE);
+        null,
+        TaggedFields.NONE);
   }
 
   private static Instant time(Random random) {
@@ -167,7 +169,8 @@ class VersionRecordCodecTest {
             List.of(new Dropped("swap", "p2", 4)),
             null,
             false,
-            null, TaggedFields.NONE);
+            null,
+            TaggedFields.NONE);
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(renamed)))
         .isEqualTo("04" + "ac02" + "03776562" + "00" + "00" + "00" + "00");
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(removed)))
@@ -207,7 +210,16 @@ class VersionRecordCodecTest {
   void keptFileRecordsUseANewerFormatVersion() throws StoreException {
     VersionRecord record = VersionRecord.of(new CatalogChange.ImageRenamed(1, "a"));
     VersionRecord withKeptFile =
-        new VersionRecord(record.change(), List.of(), List.of(), 0, List.of(), null, true, null, TaggedFields.NONE);
+        new VersionRecord(
+            record.change(),
+            List.of(),
+            List.of(),
+            0,
+            List.of(),
+            null,
+            true,
+            null,
+            TaggedFields.NONE);
     byte[] encoded = VersionRecordCodec.encode(withKeptFile);
     assertThat(encoded).startsWith(16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(RecordLog.FILE_VERSION);
@@ -219,7 +231,15 @@ class VersionRecordCodecTest {
     var change = new CatalogChange.ImageRenamed(1, "a");
     var record =
         new VersionRecord(
-            change, List.of(), List.of(), 0, List.of(), null, true, VersionTrust.ofUser("b"), TaggedFields.NONE);
+            change,
+            List.of(),
+            List.of(),
+            0,
+            List.of(),
+            null,
+            true,
+            VersionTrust.ofUser("b"),
+            TaggedFields.NONE);
     byte[] encoded = VersionRecordCodec.encode(record);
     assertThat(encoded).startsWith(33, 4, 'U', 'S', 'E', 'R', 1, 'b', 16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(12);

@@ -56,15 +56,17 @@ public final class ScanCommand extends LibraryCommand {
   private final Argument<Path> advisories =
       directoryOption(
           "--advisories",
-          "Use the advisories in DIR, from osv.dev or the Debian security tracker, and download nothing.");
+          "Use the advisories in DIR, from osv.dev or the Debian security tracker, and download"
+              + " nothing.");
 
   private final Argument<List<Severity>> severities =
       options(
           described(
                   "--severity",
                   "LIST",
-                  "Report only findings of these severities, a comma-separated list of: UNKNOWN, LOW, MEDIUM, HIGH, CRITICAL."
-                      + " Include UNKNOWN, because many advisories have no rating. Malware is always reported.")
+                  "Report only findings of these severities, a comma-separated list of: UNKNOWN,"
+                      + " LOW, MEDIUM, HIGH, CRITICAL. Include UNKNOWN, because many advisories"
+                      + " have no rating. Malware is always reported.")
               .splitRegex(",")
               .converters(ScanCommand::severity)
               .completionCandidates(Stream.of(Severity.values()).map(Severity::name).toList()));
@@ -72,7 +74,8 @@ public final class ScanCommand extends LibraryCommand {
   private final Argument<Boolean> ignoreUnfixed =
       flag(
           "--ignore-unfixed",
-          "Report only findings for which the advisory names a fixed version. Malware is always reported.");
+          "Report only findings for which the advisory names a fixed version. Malware is always"
+              + " reported.");
 
   private final Argument<List<Path>> ignoreFiles = options(ignoreFileOption());
 
@@ -82,16 +85,16 @@ public final class ScanCommand extends LibraryCommand {
       option(
           "--with",
           "COMMAND",
-          "Scan files with COMMAND. The command receives file names as arguments. For each finding, it must print"
-              + " one line with the file name and what it found.");
+          "Scan files with COMMAND. The command receives file names as arguments. For each finding,"
+              + " it must print one line with the file name and what it found.");
 
   private final Argument<String> rules =
       option(
           described(
                   "--with-version",
                   "TEXT",
-                  "Any text that identifies the scanner's current signatures, such as their date. Files already"
-                      + " scanned with those signatures are skipped.")
+                  "Any text that identifies the scanner's current signatures, such as their date."
+                      + " Files already scanned with those signatures are skipped.")
               .defaultValue(""));
 
   private final Argument<Integer> exitCode =
@@ -99,8 +102,8 @@ public final class ScanCommand extends LibraryCommand {
           described(
                   "--exit-code",
                   "N",
-                  "Exit with status N if a finding is reported, even if the scan is incomplete. Without this option,"
-                      + " findings do not affect the exit status.")
+                  "Exit with status N if a finding is reported, even if the scan is incomplete."
+                      + " Without this option, findings do not affect the exit status.")
               .converters(Converters.number(0, 255, "an exit status from 0 to 255, such as 4"))
               .defaultValue("0"));
 
@@ -108,10 +111,12 @@ public final class ScanCommand extends LibraryCommand {
     super(
         program,
         "Scan image versions for vulnerable packages or malware.",
-        "Checks the installed packages for known vulnerabilities. The advisories are downloaded from osv.dev, or"
-            + " from $INTARSIA_ADVISORY_MIRROR, and cached. Use --with to check the files with an external"
-            + " scanner instead, such as ClamAV.",
-        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. A distribution for which no feed exists only causes a warning. See also --exit-code.");
+        "Checks the installed packages for known vulnerabilities. The advisories are downloaded"
+            + " from osv.dev, or from $INTARSIA_ADVISORY_MIRROR, and cached. Use --with to check"
+            + " the files with an external scanner instead, such as ClamAV.",
+        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. A"
+            + " distribution for which no feed exists only causes a warning. See also"
+            + " --exit-code.");
     withoutOtherStoreWarning();
     examples(
         "intarsia scan debian",
@@ -123,7 +128,8 @@ public final class ScanCommand extends LibraryCommand {
     return described(
             "--ignorefile",
             "FILE",
-            "Suppress the CVEs and advisories listed in FILE, which has the format of .trivyignore. May be repeated.")
+            "Suppress the CVEs and advisories listed in FILE, which has the format of .trivyignore."
+                + " May be repeated.")
         .auxiliaryTypes(Path.class);
   }
 
@@ -131,7 +137,8 @@ public final class ScanCommand extends LibraryCommand {
     return described(
             "--vex",
             "FILE",
-            "Suppress the findings that the OpenVEX document FILE declares not_affected or fixed. May be repeated.")
+            "Suppress the findings that the OpenVEX document FILE declares not_affected or fixed."
+                + " May be repeated.")
         .auxiliaryTypes(Path.class);
   }
 

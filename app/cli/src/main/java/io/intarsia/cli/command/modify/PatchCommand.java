@@ -52,17 +52,20 @@ public final class PatchCommand extends ImageOptionsCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Patch all images that you may change, except excluded ones, backups, and OpenStack snapshots whose owner has not asked for updates.");
+          "Patch all images that you may change, except excluded ones, backups, and OpenStack"
+              + " snapshots whose owner has not asked for updates.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show which images have updates, without changing anything.");
   private final Argument<Boolean> keepDefault =
       flag(
           "--keep-default",
-          "Stop before the release. Release the tested candidates with 'intarsia default', or remove them. Until then, runs without this option do not update their images.");
+          "Stop before the release. Release the tested candidates with 'intarsia default', or"
+              + " remove them. Until then, runs without this option do not update their images.");
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "Repeat updates that were rejected or withdrawn, and do not wait for a base image that failed in another run.");
+          "Repeat updates that were rejected or withdrawn, and do not wait for a base image that"
+              + " failed in another run.");
   private final Argument<Boolean> noRefresh =
       flag(
           "--no-refresh",
@@ -78,7 +81,8 @@ public final class PatchCommand extends ImageOptionsCommand {
           "--jobs",
           "N",
           Converters.number(1, "a number of images, at least 1"),
-          "Patch N images at once. Default: one for each processor, at most 8, as far as the memory allows.");
+          "Patch N images at once. Default: one for each processor, at most 8, as far as the memory"
+              + " allows.");
   private final Argument<Path> advisories =
       directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
 
@@ -86,10 +90,15 @@ public final class PatchCommand extends ImageOptionsCommand {
     super(
         program,
         "Update, test and release images.",
-        "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
-            + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
-        "The command can run every night. With nothing new, it creates no version. With a server, it requires a --release token.",
-        "The exit status is 0 if all images are current, 4 if only --dry-run, --keep-default or a waiting candidate prevented that, and otherwise 1. An update that was left out, or a stale or missing feed, turns 0 and 4 into 5.");
+        "For each image, parents first, downloads a newer upstream or rebases onto the parent's"
+            + " release, and installs the remaining package updates. The result is scanned and"
+            + " booted. If it passes, it becomes the default version; otherwise it is kept as"
+            + " rejected, and the image's descendants wait.",
+        "The command can run every night. With nothing new, it creates no version. With a server,"
+            + " it requires a --release token.",
+        "The exit status is 0 if all images are current, 4 if only --dry-run, --keep-default or a"
+            + " waiting candidate prevented that, and otherwise 1. An update that was left out, or"
+            + " a stale or missing feed, turns 0 and 4 into 5.");
     runsPrograms();
     examples(
         "intarsia patch --derived-from debian",
@@ -242,7 +251,8 @@ public final class PatchCommand extends ImageOptionsCommand {
     }
     if (images.isEmpty()) {
       throw new LibraryException(
-          "there are no images to patch; check the store and your permissions with 'intarsia list'");
+          "there are no images to patch; check the store and your permissions with 'intarsia"
+              + " list'");
     }
     return images;
   }

@@ -24,6 +24,7 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.record.VersionTrust;
@@ -342,7 +343,8 @@ class VersionTrustTest {
                     r.dropped(),
                     r.author(),
                     r.keepsFile(),
-                    null, TaggedFields.NONE));
+                    null,
+                    TaggedFields.NONE));
         older.add(new RecordLog.Payload(payload, VersionRecordCodec.version(payload)));
       }
     }

@@ -288,6 +288,10 @@ class OperationRightsTest {
         user -> user.library.coverage().ofVersion(SECRET));
     addRule(
         READER,
+        "Coverage.sameUnread(ImageReference,ImageReference)",
+        user -> user.library.coverage().sameUnread(SECRET, SECRET));
+    addRule(
+        READER,
         "Coverage.ofPath(PathReference)",
         user -> user.library.coverage().ofPath(path("secret:/word")));
     addListingRule(
