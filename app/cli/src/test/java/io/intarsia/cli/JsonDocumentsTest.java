@@ -52,6 +52,7 @@ import tools.jackson.databind.node.ObjectNode;
 class JsonDocumentsTest {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");
+  private static final String BASE = "All keys of ";
   private static final String LIST = "list of ";
 
   @TempDir Path home;
@@ -68,8 +69,8 @@ class JsonDocumentsTest {
       if (line.startsWith("## ")) {
         section = new LinkedHashMap<>();
         sections.put(line.substring(3), section);
-      } else if (line.startsWith("All keys of ")) {
-        section.putAll(section(line));
+      } else if (line.startsWith(BASE)) {
+        section.put(BASE, line);
       } else if (line.startsWith("| `")) {
         String[] cells = line.split(" *\\| *", -1);
         for (String name : cells[1].split(", ", -1)) {
@@ -83,7 +84,13 @@ class JsonDocumentsTest {
   private Map<String, String> section(String text) {
     Matcher link = LINK.matcher(text);
     assertThat(link.find()).as(text).isTrue();
-    return Objects.requireNonNull(sections.get(link.group(1)), text);
+    Map<String, String> keys =
+        new HashMap<>(Objects.requireNonNull(sections.get(link.group(1)), text));
+    String base = keys.remove(BASE);
+    if (base != null) {
+      keys.putAll(section(base));
+    }
+    return keys;
   }
 
   private void check(JsonNode node, String type, String where) {

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The program's version, from a resource that the build generates, and the location of its manual.
- */
+/// The program's version, from a resource that the build generates, and the location of its manual.
+///
+/// @param name `intarsia`
+/// @param version its release number
+/// @param commit its Git commit
 public record BuildInfo(String name, String version, String commit) {
 
   public static BuildInfo read() throws IOException {
@@ -44,7 +46,7 @@ public record BuildInfo(String name, String version, String commit) {
   public void print(Intarsia program) throws IOException {
     if (program.json()) {
       try (JsonOutput json = new JsonOutput(program.streams().out())) {
-        json.object().put("name", name).put("version", version).put("commit", commit).endObject();
+        json.print(this);
       }
     } else {
       try (TextOutput text = new TextOutput(program.streams().out(), false)) {

@@ -4,11 +4,11 @@ import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.HostFileSystem;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.CheckInReport.CheckinJson;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.FileArguments;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInResult;
@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 public abstract class LibraryCommand extends Subcommand {
   private static final String MIRROR_REPAIR_ADVICE =
-      "a mirror cannot be repaired in place. If its store still exists, run 'intarsia mirror REMOTE --verify 100%' there;"
-          + " otherwise download it with 'intarsia --store DIR mirror --restore REMOTE', and repair that copy";
+      "a mirror cannot be repaired in place. If its store still exists, run 'intarsia mirror REMOTE"
+          + " --verify 100%' there; otherwise download it with 'intarsia --store DIR mirror"
+          + " --restore REMOTE', and repair that copy";
 
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable LibraryServices opened;
@@ -51,16 +52,16 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter(
         "NAME[@V]",
         Converters::image,
-        "The image and version. Without @V, the default version is used. Instead of a name, you can give the"
-            + " version's ID or SHA-256, shortened to as few as 8 characters.");
+        "The image and version. Without @V, the default version is used. Instead of a name, you can"
+            + " give the version's ID or SHA-256, shortened to as few as 8 characters.");
   }
 
   protected final Argument<PathReference> pathParameter() {
     return parameter(
         "NAME[@V]:[PART:]/path",
         Converters::imagePath,
-        "A path in a version. PART is a partition or volume from 'intarsia show', such as p1; the default is the"
-            + " root file system.");
+        "A path in a version. PART is a partition or volume from 'intarsia show', such as p1; the"
+            + " default is the root file system.");
   }
 
   protected final Argument<String> nameParameter() {
@@ -86,7 +87,8 @@ public abstract class LibraryCommand extends Subcommand {
   protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
-        "Keep the current default version. You can switch to the new version later with 'intarsia default'.");
+        "Keep the current default version. You can switch to the new version later with 'intarsia"
+            + " default'.");
   }
 
   protected final Argument<RateLimit> rateOption(String verb) {
@@ -219,11 +221,11 @@ public abstract class LibraryCommand extends Subcommand {
   protected final void printVersion(@Nullable CheckInResult result) throws IOException {
     if (result == null) {
       program.output().reportToJob(new JobResult("no changes, so no version was created", null));
-      printIfJson(JsonOutput::none);
+      printIfJson(() -> null);
     } else {
       program.output().reportToJob(JobResult.of(result));
       printReport(
-          json -> CheckInReport.json(json, result), text -> CheckInReport.text(text, result));
+          () -> CheckinJson.of(result, List.of()), text -> CheckInReport.text(text, result));
     }
   }
 

@@ -5,6 +5,8 @@ import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A command of the program, with access to the global options and the standard streams. */
 public abstract class Subcommand extends Command {
@@ -20,6 +22,12 @@ public abstract class Subcommand extends Command {
     if (condition) {
       throw program.wrongUsage(message);
     }
+  }
+
+  /** Returns what {@link JsonOutput#print} prints. It is called only with {@code --json}. */
+  @FunctionalInterface
+  protected interface Document {
+    @Nullable Object get() throws IOException;
   }
 
   @FunctionalInterface
@@ -62,6 +70,43 @@ public abstract class Subcommand extends Command {
     if (program.json()) {
       try (JsonOutput json = json()) {
         asJson.print(json);
+      }
+    }
+  }
+
+  /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */
+  protected final void printResult(Document document, Printer<TextOutput> asText)
+      throws IOException {
+    printReport(false, document, asText);
+  }
+
+  /** Prints a result that is a list in JSON. */
+  protected final <T> void printList(
+      List<T> items, Function<T, Record> element, Printer<TextOutput> asText) throws IOException {
+    printResult(() -> items.stream().map(element).toList(), asText);
+  }
+
+  /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */
+  protected final void printReport(Document document, Printer<TextOutput> asText)
+      throws IOException {
+    printReport(true, document, asText);
+  }
+
+  /** Prints a report whose text {@code -q} suppresses only if {@code isSuppressible} is true. */
+  protected final void printReport(
+      boolean isSuppressible, Document document, Printer<TextOutput> asText) throws IOException {
+    printIfJson(document);
+    if (!program.json()) {
+      try (TextOutput text = report(isSuppressible)) {
+        asText.print(text);
+      }
+    }
+  }
+
+  protected final void printIfJson(Document document) throws IOException {
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        json.print(document.get());
       }
     }
   }

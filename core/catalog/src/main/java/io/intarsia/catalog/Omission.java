@@ -4,7 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Something that {@code patch} has not updated, although the user does not hold or lock it. */
+/// Something that `patch` has not updated, although the user does not hold or lock it.
+///
+/// @param cause `withdrawn`, `unreachable`, `kept-back`, `frozen` or `snap`; see [Incomplete
+///   runs](releases.md#incomplete-runs)
+/// @param name a package, base, repository or snap; at most 200 for each cause
 public record Omission(Cause cause, String name) {
   private static final int MAX_PER_CAUSE = 200;
 

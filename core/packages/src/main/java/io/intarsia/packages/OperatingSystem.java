@@ -3,17 +3,15 @@ package io.intarsia.packages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the files of a system say about it.
- *
- * @param id of its {@code os-release}, such as {@code debian}; {@code windows} for Windows
- * @param name for people, such as {@code Debian GNU/Linux 12 (bookworm)}
- * @param release such as {@code 12}, or null
- * @param architecture such as {@code amd64}, or null
- * @param kernels versions of the kernels that are installed, ascending
- * @param boot {@code bios}, {@code uefi} or {@code bios+uefi}; null if it does not boot by itself
- * @param hostname null if none is set
- */
+/// What the files of a system say about it.
+///
+/// @param id the ID from `os-release`, such as `debian`, or `windows`
+/// @param name display name: `Debian GNU/Linux 12 (bookworm)`
+/// @param release `12`; for Windows, `10.0.26100`
+/// @param architecture always in Debian's naming: `amd64`, `arm64`
+/// @param kernels installed Linux kernel versions, ascending
+/// @param boot `bios`, `uefi` or `bios+uefi`; null if not bootable
+/// @param hostname null if none is set
 public record OperatingSystem(
     String id,
     String name,

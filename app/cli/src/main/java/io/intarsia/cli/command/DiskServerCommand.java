@@ -52,13 +52,14 @@ public abstract class DiskServerCommand extends LibraryCommand {
           text -> text,
           "A disk to export: NAME@V for a read-only version, or live/NAME for a"
               + " writable live image.",
-          "Without @V, each new client gets the default version. Default: everything in the store.");
+          "Without @V, each new client gets the default version. Default: everything in the"
+              + " store.");
   private final Argument<String> command =
       option(
           "--run",
           "COMMAND",
-          "Serve only while this shell command runs, and exit with its status. In COMMAND, $uri is the"
-              + " URI of the first export, and $unixsocket or $port is the server's address.");
+          "Serve only while this shell command runs, and exit with its status. In COMMAND, $uri is"
+              + " the URI of the first export, and $unixsocket or $port is the server's address.");
   private final Argument<String> socketUser =
       option(
           "--socket-user",
@@ -74,8 +75,8 @@ public abstract class DiskServerCommand extends LibraryCommand {
   private final Argument<Boolean> commitOnClose =
       flag(
           "--commit-on-close",
-          "When this NBD server exits, commit each live image that was modified. With --run, do so only if"
-              + " the command succeeds.");
+          "When this NBD server exits, commit each live image that was modified. With --run, do so"
+              + " only if the command succeeds.");
   private final Argument<Path> certificate =
       fileOption(
           "--tls-cert",
@@ -87,7 +88,8 @@ public abstract class DiskServerCommand extends LibraryCommand {
   private final Argument<Boolean> insecure =
       flag(
           "--insecure",
-          "Allow connections from other hosts without TLS, or a socket that all local users can open.");
+          "Allow connections from other hosts without TLS, or a socket that all local users can"
+              + " open.");
   private final String listenOption;
   private final Argument<ListenAddress> listen;
   private IoAction beforeStop = () -> {};
@@ -103,8 +105,8 @@ public abstract class DiskServerCommand extends LibraryCommand {
             listenOption,
             "unix:PATH|HOST:PORT",
             DiskServerCommand::address,
-            "The address on which to serve disks. Default: the socket passed by systemd, if any; otherwise"
-                + " a Unix socket that only you can access.");
+            "The address on which to serve disks. Default: the socket passed by systemd, if any;"
+                + " otherwise a Unix socket that only you can access.");
   }
 
   /** The cluster node through which the library reads, if any. */
@@ -355,13 +357,10 @@ public abstract class DiskServerCommand extends LibraryCommand {
     List<String> shown = shownNames(offered, names);
     Node node = node();
     printResult(
-        json -> {
-          json.object().put("listen", address.toString());
-          if (node != null) {
-            json.put("node", node.address()).put("connected", node.isConnected());
-          }
-          json.endObject();
-        },
+        () ->
+            node == null
+                ? new NbdJson(address.toString())
+                : new NodeStartedJson(address.toString(), node.address(), node.isConnected()),
         text -> {
           if (node != null) {
             text.line("node " + node.address());
@@ -388,4 +387,12 @@ public abstract class DiskServerCommand extends LibraryCommand {
           }
         });
   }
+
+  /// @param listen `unix:PATH` or `HOST:PORT`
+  private record NbdJson(String listen) {}
+
+  /// @param listen where disks are served: `unix:PATH` or `HOST:PORT`
+  /// @param node as in [node](#node)
+  /// @param connected whether the database is reachable
+  private record NodeStartedJson(String listen, String node, boolean connected) {}
 }

@@ -7,7 +7,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.FileArguments;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -22,15 +21,15 @@ public final class CacheCommand extends LibraryCommand {
   private final Argument<String> directory =
       optionalParameter(
           "DIR",
-          "The cache directory, for later use with 'deploy --cache'. On a cluster node, omit DIR to fill that node's"
-              + " cache. You do not need to stop the node.");
+          "The cache directory, for later use with 'deploy --cache'. On a cluster node, omit DIR to"
+              + " fill that node's cache. You do not need to stop the node.");
   private final Argument<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "The maximum amount of data to prefetch, such as 10GiB. Use 0 to delete the data that this command fetched"
-              + " earlier. Required.");
+          "The maximum amount of data to prefetch, such as 10GiB. Use 0 to delete the data that"
+              + " this command fetched earlier. Required.");
 
   enum Action {
     fill
@@ -40,10 +39,10 @@ public final class CacheCommand extends LibraryCommand {
     super(
         program,
         "Fill a local cache with data that many images have in common.",
-        "Intarsia ranks the files inside the images by how many images contain them, and fetches the most common ones"
-            + " first. Only the default version of each image is considered. The report shows how much of each image"
-            + " is cached. Running the command again, for example after an interruption, fetches only what is"
-            + " missing.");
+        "Intarsia ranks the files inside the images by how many images contain them, and fetches"
+            + " the most common ones first. Only the default version of each image is considered."
+            + " The report shows how much of each image is cached. Running the command again, for"
+            + " example after an interruption, fetches only what is missing.");
     withoutOtherStoreWarning();
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
@@ -77,25 +76,8 @@ public final class CacheCommand extends LibraryCommand {
           "prefetching is limited to half of this host's cache (%s); to enlarge the cache, set local.cache-size in the cluster file or use 'intarsia node --cache-size'"
               .formatted(Sizes.text(result.sizeBytes())));
     }
-    printReport(json -> json(json, result), text -> text(text, result));
+    printReport(() -> result, text -> text(text, result));
     return ExitStatus.DONE;
-  }
-
-  private static void json(JsonOutput json, CacheResult result) {
-    json.object()
-        .put("sizeBytes", result.sizeBytes())
-        .put("filledBytes", result.filledBytes())
-        .put("fetchedBytes", result.fetchedBytes())
-        .putSeconds("seconds", result.seconds());
-    json.array("images");
-    for (NearShare image : result.images()) {
-      json.object()
-          .put("version", image.version())
-          .put("dataBytes", image.dataBytes())
-          .put("nearBytes", image.nearBytes())
-          .endObject();
-    }
-    json.endArray().endObject();
   }
 
   private static void text(TextOutput text, CacheResult result) throws IOException {

@@ -6,7 +6,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.vms.LiveCommand;
+import io.intarsia.command.vms.LiveCommand.LiveJson;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -20,8 +20,8 @@ public class CloneCommand extends LibraryCommand {
   protected final Argument<String> live =
       optionalParameter(
           "LIVE",
-          "The name of the new live image. If you use 'intarsia mount --live', you can instead give a path inside"
-              + " that mount, and the clone appears there as a file.");
+          "The name of the new live image. If you use 'intarsia mount --live', you can instead give"
+              + " a path inside that mount, and the clone appears there as a file.");
   private final Argument<Boolean> empty =
       flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
   protected final Argument<Long> size =
@@ -39,15 +39,15 @@ public class CloneCommand extends LibraryCommand {
           "--durability",
           "cluster|local",
           text -> text,
-          "Where a cluster keeps flushed writes: cluster or local. 'local' is faster, but the loss of the host"
-              + " costs the writes since the last commit. Default: cluster.");
+          "Where a cluster keeps flushed writes: cluster or local. 'local' is faster, but the loss"
+              + " of the host costs the writes since the last commit. Default: cluster.");
 
   public CloneCommand(Intarsia program) {
     super(
         program,
         "Create a writable live image from a version.",
-        "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store the"
-            + " live image as a new version.");
+        "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia"
+            + " commit' to store the live image as a new version.");
     synopsis("NAME[@V] LIVE");
     examples(
         "intarsia clone debian vm1",
@@ -113,7 +113,7 @@ public class CloneCommand extends LibraryCommand {
     LiveImage created = create(library);
     String content = created.base() == null ? "empty" : "cloned from " + created.base();
     printReport(
-        json -> LiveCommand.json(json, created),
+        () -> LiveJson.of(created),
         text ->
             text.line(created.name() + ": " + Sizes.text(created.virtualBytes()) + ", " + content));
     return ExitStatus.DONE;

@@ -14,7 +14,6 @@ import io.intarsia.library.deploy.DeployResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.LocalPath;
 import java.io.IOException;
-import java.util.Locale;
 
 public final class DeployCommand extends LibraryCommand {
   private final Argument<ImageReference> image = imageParameter();
@@ -26,8 +25,9 @@ public final class DeployCommand extends LibraryCommand {
       option(
           "--cache",
           "DIR",
-          "A directory that contains previously deployed disks, or data from 'intarsia cache fill'. Where possible,"
-              + " data is copied from these local files instead of being read from the store.");
+          "A directory that contains previously deployed disks, or data from 'intarsia cache fill'."
+              + " Where possible, data is copied from these local files instead of being read from"
+              + " the store.");
   private final Argument<String> disk =
       diskOption("The disk to deploy if the version has several: " + ChosenDisk.FORMS + ".");
 
@@ -35,8 +35,9 @@ public final class DeployCommand extends LibraryCommand {
     super(
         program,
         "Make a raw disk match a version, writing only the differences.",
-        "FILE is modified in place. A small companion file, FILE.intarsia, records which version FILE contains. If"
-            + " FILE.intarsia is missing, all of FILE is read and compared with the version.",
+        "FILE is modified in place. A small companion file, FILE.intarsia, records which version"
+            + " FILE contains. If FILE.intarsia is missing, all of FILE is read and compared with"
+            + " the version.",
         "If the command is interrupted, FILE is inconsistent until you run the command again.");
     withoutOtherStoreWarning();
     examples(
@@ -59,17 +60,7 @@ public final class DeployCommand extends LibraryCommand {
             program.progress());
     result.warnings().forEach(program::note);
     printReport(
-        json ->
-            json.object()
-                .put("version", result.version())
-                .put("virtualBytes", result.virtualBytes())
-                .put("writtenBytes", result.writtenBytes())
-                .put("copiedBytes", result.copiedBytes())
-                .put("cachedBytes", result.cachedBytes())
-                .put("source", result.source().name().toLowerCase(Locale.ROOT))
-                .put("from", result.from())
-                .putSeconds("seconds", result.seconds())
-                .endObject(),
+        () -> result,
         text -> {
           text.print(
               result.version() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());

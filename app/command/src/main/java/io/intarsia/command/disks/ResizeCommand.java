@@ -6,7 +6,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.vms.LiveCommand;
+import io.intarsia.command.vms.LiveCommand.LiveJson;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
@@ -38,7 +38,7 @@ public final class ResizeCommand extends LibraryCommand {
       resized = images.find(live.get());
     }
     printReport(
-        json -> LiveCommand.json(json, resized),
+        () -> LiveJson.of(resized),
         text -> text.line(resized.name() + ": " + Sizes.text(resized.virtualBytes())));
     return ExitStatus.DONE;
   }

@@ -6,6 +6,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.StoreAccess;
 import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.CheckInReport.CheckinJson;
 import io.intarsia.command.report.CloudReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.report.LayerReport;
@@ -67,8 +68,8 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--drop",
                   "WHAT",
-                  "Store zeros in place of swap space, page files or hibernation files. WHAT is a comma-separated list of:"
-                      + " swap, pagefile, hibernation.",
+                  "Store zeros in place of swap space, page files or hibernation files. WHAT is a"
+                      + " comma-separated list of: swap, pagefile, hibernation.",
                   "'intarsia show' lists what was dropped.")
               .splitRegex(",")
               .converters(Converters::drop)
@@ -81,8 +82,8 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "Allow the disk image to use this backing file, or any backing file in DIR. Repeatable. Default:"
-                      + " allow none.")
+                  "Allow the disk image to use this backing file, or any backing file in DIR."
+                      + " Repeatable. Default: allow none.")
               .auxiliaryTypes(Path.class));
 
   protected final Argument<ImageReference> backing =
@@ -94,14 +95,14 @@ public class CheckInCommand extends LibraryCommand {
   protected final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Also store any backing files that are not yet in the store. Each backing file becomes an image named after"
-              + " that file.");
+          "Also store any backing files that are not yet in the store. Each backing file becomes an"
+              + " image named after that file.");
 
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Accept a FILE that another program has open for writing. FILE must still be idle: if it changes during the"
-              + " check-in, nothing is stored.");
+          "Accept a FILE that another program has open for writing. FILE must still be idle: if it"
+              + " changes during the check-in, nothing is stored.");
 
   private final Argument<Boolean> skipManifest =
       flag(
@@ -129,8 +130,8 @@ public class CheckInCommand extends LibraryCommand {
     super(
         program,
         "Store a disk image as a new version.",
-        "FILE becomes the next version of the image NAME. If the default store does not exist yet, the first check-in"
-            + " creates it.",
+        "FILE becomes the next version of the image NAME. If the default store does not exist yet,"
+            + " the first check-in creates it.",
         "The formats qcow2, VMDK, VDI, VHD, VHDX, OVA and OVF are detected automatically;"
             + " anything else is treated as raw. FILE may be compressed with gzip, xz, zstd, bzip2"
             + " or lzma, or packed in a tar or zip archive.");
@@ -160,7 +161,8 @@ public class CheckInCommand extends LibraryCommand {
         "--keep-file preserves every byte, so it cannot be used with --free-space drop or --drop");
     refuseIf(
         BoxVersions.isInvalid(message.orElse("")),
-        "invalid box_version in --message: expected a version that starts with a digit and has only letters, digits, '.' and '-', such as 2.1.0; Vagrant does not accept '+' or '_'");
+        "invalid box_version in --message: expected a version that starts with a digit and has only"
+            + " letters, digits, '.' and '-', such as 2.1.0; Vagrant does not accept '+' or '_'");
   }
 
   @Override
@@ -236,7 +238,7 @@ public class CheckInCommand extends LibraryCommand {
     program.output().reportToJob(JobResult.of(result));
     printReport(
         result.leftOut().isEmpty(),
-        json -> CheckInReport.json(json, result, layers.get() ? chain.layers() : List.of()),
+        () -> CheckinJson.of(result, layers.get() ? chain.layers() : List.of()),
         text -> {
           if (layers.get()) {
             LayerReport.text(text, chain.layers(), "new");

@@ -6,11 +6,11 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.LayerReport;
+import io.intarsia.command.report.LayerReport.LayerJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.FileArguments;
 import io.intarsia.command.terminal.Formats;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 public final class CheckOutCommand extends LibraryCommand {
@@ -47,7 +48,8 @@ public final class CheckOutCommand extends LibraryCommand {
   private final Argument<String> disk =
       diskOption(
           "The disk to write: " + ChosenDisk.FORMS + ".",
-          "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
+          "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so"
+              + " on.");
   private final Argument<CompressOption> compress =
       option(
           "--compress",
@@ -62,16 +64,16 @@ public final class CheckOutCommand extends LibraryCommand {
       option(
           "--backing-file",
           "PATH",
-          "With --backing: the backing file name to record in the overlay, relative to FILE. Default: the base"
-              + " version's name plus .raw, such as debian@1.raw. If PATH ends in .qcow2, the backing format is"
-              + " qcow2; otherwise it is raw.");
+          "With --backing: the backing file name to record in the overlay, relative to FILE."
+              + " Default: the base version's name plus .raw, such as debian@1.raw. If PATH ends in"
+              + " .qcow2, the backing format is qcow2; otherwise it is raw.");
 
   private final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Write a qcow2 backing chain that consists of this version and all versions that it was derived from. FILE"
-              + " is then a directory, with one NAME@V.qcow2 file per version. Layers already in the directory are"
-              + " reused.");
+          "Write a qcow2 backing chain that consists of this version and all versions that it was"
+              + " derived from. FILE is then a directory, with one NAME@V.qcow2 file per version."
+              + " Layers already in the directory are reused.");
 
   private final Argument<Boolean> original =
       flag(
@@ -82,15 +84,15 @@ public final class CheckOutCommand extends LibraryCommand {
   private final Argument<Boolean> noSync =
       flag(
           "--no-sync",
-          "Do not wait for FILE to be flushed to disk. After a power failure, FILE may be incomplete and must be"
-              + " checked out again.");
+          "Do not wait for FILE to be flushed to disk. After a power failure, FILE may be"
+              + " incomplete and must be checked out again.");
 
   public CheckOutCommand(Intarsia program) {
     super(
         program,
         "Write a version to a disk image or block device.",
-        "The disk is reproduced bit for bit, and all data is verified as it is read. The output file gets its final"
-            + " name only after it has been written completely.");
+        "The disk is reproduced bit for bit, and all data is verified as it is read. The output"
+            + " file gets its final name only after it has been written completely.");
     withoutOtherStoreWarning();
     examples(
         "intarsia checkout debian debian.raw",
@@ -185,14 +187,12 @@ public final class CheckOutCommand extends LibraryCommand {
         new WriteLayers(library, FileArguments.path(file.get()), compression(), program.progress())
             .write(image.get());
     printReport(
-        json -> {
-          json.object()
-              .put("virtualBytes", written.getLast().virtualBytes())
-              .put("writtenBytes", written.stream().mapToLong(Layer::bytes).sum())
-              .putSeconds("seconds", (System.nanoTime() - start) / 1e9);
-          LayerReport.json(json, written);
-          json.endObject();
-        },
+        () ->
+            new CheckoutJson(
+                written.getLast().virtualBytes(),
+                written.stream().mapToLong(Layer::bytes).sum(),
+                (System.nanoTime() - start) / 1e9,
+                LayerJson.of(written)),
         text -> LayerReport.text(text, written, "written"));
     return ExitStatus.DONE;
   }
@@ -220,15 +220,10 @@ public final class CheckOutCommand extends LibraryCommand {
             ? writeOriginal(library, request.file())
             : library.checkOut(request, program.streams().out(), program.progress());
     result.warnings().forEach(program::note);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("virtualBytes", result.virtualBytes())
-            .put("writtenBytes", result.writtenBytes())
-            .putSeconds("seconds", result.seconds())
-            .endObject();
-      }
-    } else if (!toStandardOutput()) {
+    printIfJson(() ->
+        new CheckoutJson(
+            result.virtualBytes(), result.writtenBytes(), result.seconds(), Optional.empty()));
+    if (!program.json() && !toStandardOutput()) {
       try (TextOutput text = report()) {
         text.print(image.get() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
         text.line(
@@ -278,4 +273,9 @@ public final class CheckOutCommand extends LibraryCommand {
       this.compression = compression;
     }
   }
+
+  /// @param writtenBytes bytes written, excluding holes
+  /// @param layers with `--layers`: the chain, base first
+  private record CheckoutJson(
+      long virtualBytes, long writtenBytes, double seconds, Optional<List<LayerJson>> layers) {}
 }

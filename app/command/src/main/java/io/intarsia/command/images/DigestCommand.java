@@ -34,8 +34,11 @@ public final class DigestCommand extends LibraryCommand {
             chosen.image(), Objects.requireNonNullElse(chosen.number(), 0), program.progress());
     program.output().reportToJob(new JobResult("SHA-256 " + sha256, null));
     printResult(
-        json -> json.object().put("image", image.get().name()).put("sha256", sha256).endObject(),
+        () -> new DigestJson(image.get().name(), sha256),
         text -> text.line(sha256 + "  " + image.get()));
     return ExitStatus.DONE;
   }
+
+  /// @param sha256 of the raw disk
+  private record DigestJson(String image, String sha256) {}
 }

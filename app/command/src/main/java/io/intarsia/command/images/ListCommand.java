@@ -5,10 +5,11 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.ImageText;
+import io.intarsia.command.report.ImageText.DetailKeys;
 import io.intarsia.command.report.VersionsReport;
+import io.intarsia.command.report.VersionsReport.VersionJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Sizes;
@@ -33,7 +34,8 @@ public final class ListCommand extends LibraryCommand {
       options(
           "--label",
           "KEY[=VALUE]",
-          "List only images that have this label. If you give a VALUE, the label must have that value. Repeatable.");
+          "List only images that have this label. If you give a VALUE, the label must have that"
+              + " value. Repeatable.");
   private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions of all images, with the time of removal.");
 
@@ -41,10 +43,10 @@ public final class ListCommand extends LibraryCommand {
     super(
         program,
         "List the images in the store.",
-        "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. SHARED"
-            + " is the space used jointly with other images, divided among the files and disks that contain it. Only"
-            + " administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update the"
-            + " figures.",
+        "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by"
+            + " that image. SHARED is the space used jointly with other images, divided among the"
+            + " files and disks that contain it. Only administrators see EXCLUSIVE and SHARED. A ~"
+            + " marks an estimate; run 'intarsia stats' to update the figures.",
         "The list also shows any damaged versions found by 'verify' or 'repair'.");
     withoutOtherStoreWarning();
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
@@ -61,7 +63,7 @@ public final class ListCommand extends LibraryCommand {
 
   private int listRemoved(LibraryServices library) throws IOException {
     List<VersionSummary> versions = library.removed(null);
-    printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));
+    printList(versions, VersionJson::of, text -> VersionsReport.removed(text, versions));
     return ExitStatus.DONE;
   }
 
@@ -76,31 +78,12 @@ public final class ListCommand extends LibraryCommand {
     report.images().forEach(entry -> spaces.put(entry.image(), entry.space()));
     printList(
         images,
-        (json, image) -> json(json, image, spaces.get(image.name()), report),
+        image -> ImageJson.of(image, spaces.get(image.name()), report),
         text -> text(text, images, spaces, report.estimated() ? "~" : ""));
     if (report.estimated() && !program.json() && program.streams().errIsTerminal()) {
       program.hint("run 'intarsia stats' to measure the space that each image takes");
     }
     return ExitStatus.DONE;
-  }
-
-  private static void json(
-      JsonOutput json, ImageSummary image, @Nullable ImageSpace space, SpaceReport report) {
-    json.object()
-        .put("image", image.name())
-        .put("owner", image.owner())
-        .put("versions", image.versions())
-        .put("defaultVersion", image.defaultVersion())
-        .put("virtualBytes", image.virtualBytes())
-        .putOptional("exclusiveBytes", space == null ? null : space.exclusiveBytes())
-        .putOptional("sharedBytes", space == null ? null : space.sharedBytes())
-        .put("spaceEstimated", report.estimated())
-        .put("created", image.created())
-        .put("locked", image.locked())
-        .put("pinned", image.pinned())
-        .array("damagedVersions", image.damagedVersions(), JsonOutput::add);
-    ImageText.json(json, image.details());
-    json.endObject();
   }
 
   private static void text(
@@ -153,5 +136,46 @@ public final class ListCommand extends LibraryCommand {
       remarks.add(MessageLine.of(image.details().description()));
     }
     return String.join(", ", remarks);
+  }
+
+  /// @param versions number of versions, excluding removed ones
+  /// @param virtualBytes size of the default version
+  /// @param exclusiveBytes as in [space](#space); null unless you are an administrator, or if a
+  ///   large store has never been measured
+  /// @param sharedBytes likewise
+  /// @param spaceEstimated whether these two sizes are estimates until `stats` runs
+  /// @param created creation time of the default version
+  /// @param pinned whether a user has [pinned](releases.md#the-default-version) the default version
+  /// @param damagedVersions versions in which the last `verify` or `repair` found data loss
+  record ImageJson(
+      String image,
+      String owner,
+      long versions,
+      int defaultVersion,
+      long virtualBytes,
+      @Nullable Long exclusiveBytes,
+      @Nullable Long sharedBytes,
+      boolean spaceEstimated,
+      String created,
+      boolean locked,
+      boolean pinned,
+      List<Integer> damagedVersions,
+      DetailKeys detailKeys) {
+    static ImageJson of(ImageSummary image, @Nullable ImageSpace space, SpaceReport report) {
+      return new ImageJson(
+          image.name(),
+          image.owner(),
+          image.versions(),
+          image.defaultVersion(),
+          image.virtualBytes(),
+          space == null ? null : space.exclusiveBytes(),
+          space == null ? null : space.sharedBytes(),
+          report.estimated(),
+          image.created(),
+          image.locked(),
+          image.pinned(),
+          image.damagedVersions(),
+          DetailKeys.of(image.details()));
+    }
   }
 }

@@ -8,7 +8,6 @@ import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ArrivalRetention;
@@ -33,8 +32,8 @@ public final class RemoveCommand extends LibraryCommand {
       parameter(
           "NAME[@V]",
           Converters::image,
-          "The version to remove, or its ID or SHA-256. You can omit @V only if the image has a single version."
-              + " With --all or the --keep options, give NAME alone.");
+          "The version to remove, or its ID or SHA-256. You can omit @V only if the image has a"
+              + " single version. With --all or the --keep options, give NAME alone.");
 
   private final Argument<Boolean> all =
       flag("--all", "Remove all versions of NAME, including the default version.");
@@ -42,20 +41,21 @@ public final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> byArrival =
       flag(
           "--by-arrival",
-          "Make the --keep options use the time at which each version arrived in this store, instead of its"
-              + " creation time. A client that pushes versions cannot forge the arrival time.");
+          "Make the --keep options use the time at which each version arrived in this store,"
+              + " instead of its creation time. A client that pushes versions cannot forge the"
+              + " arrival time.");
   private final Argument<Duration> within =
       option(
           "--keep-within",
           "TIME",
           Durations::parseRetention,
-          "With --by-arrival: keep every version that arrived within TIME of the newest version, such as 30d or 8w."
-              + " A plain number counts days.");
+          "With --by-arrival: keep every version that arrived within TIME of the newest version,"
+              + " such as 30d or 8w. A plain number counts days.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data even during undelete.days or the grace period of a backup. This also works on versions that you removed"
-              + " earlier.");
+          "Let the next gc free the data even during undelete.days or the grace period of a backup."
+              + " This also works on versions that you removed earlier.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would eventually free.");
 
@@ -63,13 +63,15 @@ public final class RemoveCommand extends LibraryCommand {
     super(
         program,
         "Remove versions of an image.",
-        "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
-            + " retention policy. A version is kept if at least one --keep option selects it. Protected versions are never removed.",
-        "'undelete' can recover a version for 7 days, or as long as undelete.days says; then 'gc' frees its space."
-            + " With --purge, the next gc does, and so it does for the --keep options if space is short. Set"
-            + " gc.auto with 'intarsia config' to run gc automatically. Version numbers are never reused.",
-        "The --keep options spare a version that a derived image needs for 'rebase'. If you remove it"
-            + " explicitly, a warning names that image, and gc does not run automatically.");
+        "Removes one version or, with --all, every version. Alternatively, use the --keep options"
+            + " to define a retention policy. A version is kept if at least one --keep option"
+            + " selects it. Protected versions are never removed.",
+        "'undelete' can recover a version for 7 days, or as long as undelete.days says; then 'gc'"
+            + " frees its space. With --purge, the next gc does, and so it does for the --keep"
+            + " options if space is short. Set gc.auto with 'intarsia config' to run gc"
+            + " automatically. Version numbers are never reused.",
+        "The --keep options spare a version that a derived image needs for 'rebase'. If you remove"
+            + " it explicitly, a warning names that image, and gc does not run automatically.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",
@@ -165,14 +167,7 @@ public final class RemoveCommand extends LibraryCommand {
         dryRun.get() ? estimateGc(library, result) : isBaseNeeded ? null : gcIfDue(library);
     printReport(
         !dryRun.get(),
-        json -> {
-          json.object()
-              .put("image", result.image())
-              .array("versions", result.versions(), JsonOutput::add);
-          json.put("dryRun", result.dryRun());
-          json(json, gc);
-          json.endObject();
-        },
+        () -> new RemoveJson(result.image(), result.versions(), result.dryRun(), gc),
         text -> {
           text(text, result);
           if (gc != null) {
@@ -180,16 +175,6 @@ public final class RemoveCommand extends LibraryCommand {
           }
         });
     return ExitStatus.DONE;
-  }
-
-  public static void json(JsonOutput json, @Nullable GcResult gc) {
-    if (gc == null) {
-      json.put("gc", (String) null);
-    } else {
-      json.object("gc");
-      GcReport.json(json, gc);
-      json.endObject();
-    }
   }
 
   public static void text(TextOutput text, RemoveResult result) throws IOException {
@@ -220,4 +205,10 @@ public final class RemoveCommand extends LibraryCommand {
         (all.get() || hasKeepOption()) && image.get().hasVersion(),
         "--all and the --keep options apply to a whole image; omit the @V");
   }
+
+  /// @param versions the versions that were, or would be, removed
+  /// @param gc the result of gc, if `gc.auto` triggered it; with `--dry-run`, what gc would free
+  ///   afterwards
+  private record RemoveJson(
+      String image, List<Integer> versions, boolean dryRun, @Nullable GcResult gc) {}
 }

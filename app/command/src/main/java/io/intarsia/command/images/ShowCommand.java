@@ -5,6 +5,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.AttemptReport;
+import io.intarsia.command.report.ShowJson;
 import io.intarsia.command.report.ShowReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
@@ -30,7 +31,8 @@ public final class ShowCommand extends LibraryCommand {
       option(
           "--attempt",
           "ID",
-          "Show an attempt with its logs, changed packages and counts of advisories. 'latest' selects the most recent attempt that has them.");
+          "Show an attempt with its logs, changed packages and counts of advisories. 'latest'"
+              + " selects the most recent attempt that has them.");
 
   public ShowCommand(Intarsia program) {
     super(
@@ -68,7 +70,7 @@ public final class ShowCommand extends LibraryCommand {
     ImageOptions options = library.releases().options(version.image());
     warnOfUnlisted(library, details);
     printResult(
-        json -> ShowReport.json(json, details, software, imageSummary, options, cloud),
+        () -> ShowJson.of(details, software, imageSummary, options, cloud),
         text -> ShowReport.text(text, details, software, imageSummary, options, cloud));
     return ExitStatus.DONE;
   }

@@ -22,9 +22,9 @@ public final class UndeleteCommand extends LibraryCommand {
     super(
         program,
         "Recover a removed version.",
-        "Verifies the data, then restores the version under its old number. This is possible until gc frees the data,"
-            + " normally after 7 days; the setting undelete.days changes that. Run 'intarsia list"
-            + " --removed' to see the removed versions.");
+        "Verifies the data, then restores the version under its old number. This is possible until"
+            + " gc frees the data, normally after 7 days; the setting undelete.days changes that."
+            + " Run 'intarsia list --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }
 
@@ -34,8 +34,10 @@ public final class UndeleteCommand extends LibraryCommand {
     int number = Objects.requireNonNull(recovered.version());
     program.output().reportToJob(new JobResult("undeleted", recovered.toString()));
     printReport(
-        json -> json.object().put("image", recovered.name()).put("version", number).endObject(),
+        () -> new UndeleteJson(recovered.name(), number),
         text -> text.line("undeleted " + recovered));
     return ExitStatus.DONE;
   }
+
+  public record UndeleteJson(String image, int version) {}
 }

@@ -4,6 +4,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.VersionsReport;
+import io.intarsia.command.report.VersionsReport.VersionJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.VersionSummary;
@@ -28,10 +29,10 @@ public final class VersionsCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     if (removed.get()) {
       List<VersionSummary> versions = library.removed(name.get());
-      printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));
+      printList(versions, VersionJson::of, text -> VersionsReport.removed(text, versions));
     } else {
       List<VersionSummary> versions = library.versions(name.get());
-      printList(versions, VersionsReport::json, text -> VersionsReport.text(text, versions));
+      printList(versions, VersionJson::of, text -> VersionsReport.text(text, versions));
     }
     return ExitStatus.DONE;
   }

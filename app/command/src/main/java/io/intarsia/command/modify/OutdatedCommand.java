@@ -7,7 +7,6 @@ import io.intarsia.command.report.UnbootableReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
@@ -27,14 +26,16 @@ public final class OutdatedCommand extends LibraryCommand {
   private final Argument<Boolean> unbootable =
       flag(
           "--unbootable",
-          "Instead, list images that no longer find their root file system or a required mount. Nothing is booted.");
+          "Instead, list images that no longer find their root file system or a required mount."
+              + " Nothing is booted.");
 
   private final Argument<Integer> exitCode =
       option(
           described(
                   "--exit-code",
                   "N",
-                  "Exit with status N if an image is listed, or with 5 if you cannot read the base image of a NAME.")
+                  "Exit with status N if an image is listed, or with 5 if you cannot read the base"
+                      + " image of a NAME.")
               .converters(Converters.number(0, 255, "an exit status from 0 to 255, such as 4"))
               .defaultValue("0"));
 
@@ -42,8 +43,10 @@ public final class OutdatedCommand extends LibraryCommand {
     super(
         program,
         "List images whose base image has a newer version.",
-        "Use 'intarsia rebase' to apply the base image's updates to these images. In a chain of images, an image waits until its own base has been rebased.",
-        "An image is also listed if it contains a withdrawn version: one whose image has gone back to an older default version.");
+        "Use 'intarsia rebase' to apply the base image's updates to these images. In a chain of"
+            + " images, an image waits until its own base has been rebased.",
+        "An image is also listed if it contains a withdrawn version: one whose image has gone back"
+            + " to an older default version.");
     withoutOtherStoreWarning();
     examples(
         "intarsia outdated",
@@ -64,7 +67,7 @@ public final class OutdatedCommand extends LibraryCommand {
         library.outdated().stream()
             .filter(each -> names.get().isEmpty() || names.get().contains(each.image()))
             .toList();
-    printList(outdated, OutdatedCommand::json, text -> text(text, outdated));
+    printResult(() -> outdated, text -> text(text, outdated));
     boolean isUnknown = false;
     for (String name : names.get()) {
       if (outdated.stream().noneMatch(each -> each.image().equals(name))) {
@@ -92,7 +95,7 @@ public final class OutdatedCommand extends LibraryCommand {
         isComplete = false;
       }
     }
-    printList(found, UnbootableReport::json, text -> UnbootableReport.text(text, found));
+    printResult(() -> found, text -> UnbootableReport.text(text, found));
     if (!isComplete) {
       return ExitStatus.FAILED;
     }
@@ -108,19 +111,10 @@ public final class OutdatedCommand extends LibraryCommand {
     program.note(
         "'"
             + name
-            + "' is derived from an image that you cannot read, so its updates and withdrawn versions were not checked; ask for read permission, or use a token that includes it");
+            + "' is derived from an image that you cannot read, so its updates and withdrawn"
+            + " versions were not checked; ask for read permission, or use a token that includes"
+            + " it");
     return library.ancestors(image).stream().allMatch(each -> each.image().equals(name));
-  }
-
-  private static void json(JsonOutput json, OutdatedImage each) {
-    json.object()
-        .put("image", each.image())
-        .put("version", each.version())
-        .put("base", each.base())
-        .put("newest", each.newest())
-        .put("waitsFor", each.waitsFor())
-        .put("withdrawn", each.withdrawn())
-        .endObject();
   }
 
   private static void text(TextOutput text, List<OutdatedImage> outdated) throws IOException {

@@ -30,7 +30,7 @@ public final class ProvenanceCommand extends LibraryCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     ProvenanceNode root = library.provenance(image.get());
-    printResult(json -> ProvenanceReport.json(json, root), text -> print(text, library, root));
+    printResult(() -> root, text -> print(text, library, root));
     return ExitStatus.DONE;
   }
 

@@ -2,7 +2,6 @@ package io.intarsia.command.notify;
 
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.NightlyRun;
@@ -88,12 +87,13 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
     }
   }
 
-  void json(JsonOutput json) {
-    json.object("run")
-        .put("id", run.id())
-        .put("host", run.host())
-        .put("state", BackupCheck.text(run.state()))
-        .put("failed", run.failures().stream().map(NightlyStep::name).toList())
-        .endObject();
+  record Outline(String id, String host, String state, List<String> failed) {}
+
+  Outline outline() {
+    return new Outline(
+        run.id(),
+        run.host(),
+        BackupCheck.text(run.state()),
+        run.failures().stream().map(NightlyStep::name).toList());
   }
 }

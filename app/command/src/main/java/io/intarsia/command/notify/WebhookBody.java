@@ -1,11 +1,13 @@
 package io.intarsia.command.notify;
 
 import io.intarsia.command.terminal.JsonOutput;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON for a webhook. Services that refuse the full document are recognized by their URLs. */
 final class WebhookBody {
@@ -19,56 +21,76 @@ final class WebhookBody {
 
   private WebhookBody() {}
 
-  static byte[] of(Message message, String url) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonOutput json = new JsonOutput(bytes)) {
-      json.object();
-      if (url.matches(GOOGLE_CHAT) || url.matches(DISCORD)) {
-        json.put(url.matches(DISCORD) ? "content" : "text", chat(message, MAX_CHAT_CHARACTERS));
-      } else {
-        full(json, message);
-      }
-      if (url.matches(TEAMS)) {
-        card(json, message);
-      }
-      json.endObject();
-    }
-    return bytes.toByteArray();
+  private record Discord(String content) {}
+
+  private record GoogleChat(String text) {}
+
+  private record Full(
+      String title,
+      String text,
+      boolean test,
+      int count,
+      List<Concern> concerns,
+      Optional<RunSummary.Outline> run,
+      Optional<Teams> teamsKeys) {}
+
+  private record Concern(
+      String kind,
+      String key,
+      String subject,
+      String text,
+      @Nullable String command,
+      @Nullable String url) {}
+
+  private record Teams(String type, List<Attachment> attachments) {}
+
+  private record Attachment(String contentType, Card content) {}
+
+  private record Card(String type, String version, List<Block> body) {}
+
+  private record Block(String type, List<String> inlines) {}
+
+  static byte[] of(Message message, String url) {
+    return JsonOutput.line(body(message, url)).getBytes(StandardCharsets.UTF_8);
   }
 
-  private static void full(JsonOutput json, Message message) {
-    json.put("title", message.title())
-        .put("text", chat(message, Integer.MAX_VALUE))
-        .put("test", message.isTest())
-        .put("count", message.alerts().size())
-        .array("concerns");
-    message.alerts().stream()
-        .sorted(Comparator.comparing(Alert::kind))
-        .limit(MAX_ALERTS)
-        .forEach(each ->
-            json.object()
-                .put("kind", each.kind().word())
-                .put("key", each.key())
-                .put("subject", each.subject())
-                .put("text", each.text())
-                .put("command", each.command())
-                .put("url", message.address(each.page()))
-                .endObject());
-    json.endArray();
-    if (message.summary() != null) {
-      message.summary().json(json);
+  private static Record body(Message message, String url) {
+    if (url.matches(DISCORD)) {
+      return new Discord(chat(message, MAX_CHAT_CHARACTERS));
     }
+    if (url.matches(GOOGLE_CHAT)) {
+      return new GoogleChat(chat(message, MAX_CHAT_CHARACTERS));
+    }
+    return new Full(
+        message.title(),
+        chat(message, Integer.MAX_VALUE),
+        message.isTest(),
+        message.alerts().size(),
+        message.alerts().stream()
+            .sorted(Comparator.comparing(Alert::kind))
+            .limit(MAX_ALERTS)
+            .map(each ->
+                new Concern(
+                    each.kind().word(),
+                    each.key(),
+                    each.subject(),
+                    each.text(),
+                    each.command(),
+                    message.address(each.page())))
+            .toList(),
+        Optional.ofNullable(message.summary()).map(RunSummary::outline),
+        url.matches(TEAMS) ? Optional.of(card(message)) : Optional.empty());
   }
 
   /** An Adaptive Card. Unlike a TextBlock, a RichTextBlock does not interpret Markdown. */
-  private static void card(JsonOutput json, Message message) {
-    json.put("type", "message").array("attachments").object();
-    json.put("contentType", "application/vnd.microsoft.card.adaptive").object("content");
-    json.put("type", "AdaptiveCard").put("version", "1.2").array("body");
-    for (String line : (message.title() + "\n" + message.text()).split("\n+", 0)) {
-      json.object().put("type", "RichTextBlock").put("inlines", List.of(line)).endObject();
-    }
-    json.endArray().endObject().endObject().endArray();
+  private static Teams card(Message message) {
+    List<Block> body =
+        Stream.of((message.title() + "\n" + message.text()).split("\n+", 0))
+            .map(line -> new Block("RichTextBlock", List.of(line)))
+            .toList();
+    Card card = new Card("AdaptiveCard", "1.2", body);
+    return new Teams(
+        "message", List.of(new Attachment("application/vnd.microsoft.card.adaptive", card)));
   }
 
   /** Users' text goes in a code block that it cannot close, so it creates no mentions or links. */

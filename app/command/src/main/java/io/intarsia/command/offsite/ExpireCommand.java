@@ -9,7 +9,6 @@ import io.intarsia.command.images.RemoveCommand;
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.ImageSummary;
@@ -31,7 +30,8 @@ public final class ExpireCommand extends LibraryCommand {
           "--keep-within",
           "TIME",
           Durations::parseRetention,
-          "Keep every version that arrived within TIME of the newest version of its image, such as 30d or 8w. A plain number counts days.");
+          "Keep every version that arrived within TIME of the newest version of its image, such as"
+              + " 30d or 8w. A plain number counts days.");
   private final RetentionOptions retention = retentionOptions();
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed, but change nothing.");
@@ -40,11 +40,12 @@ public final class ExpireCommand extends LibraryCommand {
     super(
         program,
         "Apply a retention policy to all images of an off-site store.",
-        "Runs 'remove --by-arrival' for every image, and then 'gc'. The --keep options use the time at which each"
-            + " version arrived in this store, which a client cannot forge. A history that arrived on one day is"
-            + " kept according to its creation times.",
-        "This includes images that are not VM backups. Locked images and the safety backups of 'restore --replace'"
-            + " are skipped. Unless the store is short of space, 'undelete' can recover a version for 7 days (undelete.days).",
+        "Runs 'remove --by-arrival' for every image, and then 'gc'. The --keep options use the time"
+            + " at which each version arrived in this store, which a client cannot forge. A history"
+            + " that arrived on one day is kept according to its creation times.",
+        "This includes images that are not VM backups. Locked images and the safety backups of"
+            + " 'restore --replace' are skipped. Unless the store is short of space, 'undelete' can"
+            + " recover a version for 7 days (undelete.days).",
         "An image that fails does not stop the others, and the exit status is then 1.");
     examples(
         "intarsia expire --keep-within 30d --keep-monthly 12 --dry-run",
@@ -111,16 +112,13 @@ public final class ExpireCommand extends LibraryCommand {
   private void print(List<RemoveResult> results, @Nullable GcResult gc) throws IOException {
     printReport(
         !dryRun.get(),
-        json -> {
-          json.object().array("images");
-          for (RemoveResult each : results) {
-            json.object().put("image", each.image());
-            json.array("versions", each.versions(), JsonOutput::add).endObject();
-          }
-          json.endArray().put("dryRun", dryRun.get());
-          RemoveCommand.json(json, gc);
-          json.endObject();
-        },
+        () ->
+            new ExpireJson(
+                results.stream()
+                    .map(each -> new ExpiredJson(each.image(), each.versions()))
+                    .toList(),
+                dryRun.get(),
+                gc),
         text -> {
           if (results.isEmpty()) {
             text.line("no versions have expired");
@@ -133,4 +131,11 @@ public final class ExpireCommand extends LibraryCommand {
           }
         });
   }
+
+  /// @param images the images that have expired versions
+  /// @param gc null with `--dry-run`
+  private record ExpireJson(List<ExpiredJson> images, boolean dryRun, @Nullable GcResult gc) {}
+
+  /// @param versions the versions that were, or would be, removed
+  private record ExpiredJson(String image, List<Integer> versions) {}
 }

@@ -26,17 +26,19 @@ public final class DefaultCommand extends LibraryCommand {
       optionalParameter(
           "VERSION",
           List.of(NEWEST),
-          "A version to pin, as an alternative to @V: a number, a date, or 'latest' for the one that is newest now."
-              + " Give 'newest' to remove the pin, so that each new version becomes the default.");
+          "A version to pin, as an alternative to @V: a number, a date, or 'latest' for the one"
+              + " that is newest now. Give 'newest' to remove the pin, so that each new version"
+              + " becomes the default.");
 
   public DefaultCommand(Intarsia program) {
     super(
         program,
         "Set the default version of an image.",
-        "The default version is used whenever NAME is given without @V. Until you set a default version, the"
-            + " newest version is the default, unless it was held back.",
-        "The chosen version is released, and newer releases are withdrawn. If it was rejected or withdrawn, or has failed a test, the command warns."
-            + " Undoing a rollback ends the pin that the rollback had set.");
+        "The default version is used whenever NAME is given without @V. Until you set a default"
+            + " version, the newest version is the default, unless it was held back.",
+        "The chosen version is released, and newer releases are withdrawn. If it was rejected or"
+            + " withdrawn, or has failed a test, the command warns. Undoing a rollback ends the pin"
+            + " that the rollback had set.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
@@ -104,7 +106,8 @@ public final class DefaultCommand extends LibraryCommand {
             program.note(name + "@" + number + " is now the default, although it " + objection));
     if (before.stream().anyMatch(each -> each.version() > number && isPatchRelease(each))) {
       program.hint(
-          "'patch' keeps the withdrawn package versions out until you give it --retry; any other update moves the pin");
+          "'patch' keeps the withdrawn package versions out until you give it --retry; any other"
+              + " update moves the pin");
     }
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
     boolean isPinned = chosen != null && library.image(name).pinned();
@@ -112,16 +115,14 @@ public final class DefaultCommand extends LibraryCommand {
         chosen == null
             ? "unpinned: '%1$s' follows the newest version, now %1$s@%2$d"
             : isPinned
-                ? "pinned '%1$s' to %1$s@%2$d; to follow new versions, run 'intarsia default %1$s newest'"
+                ? "pinned '%1$s' to %1$s@%2$d; to follow new versions, run 'intarsia default %1$s"
+                    + " newest'"
                 : "unpinned: '%1$s' is back at %1$s@%2$d, and follows new versions again";
     printReport(
-        json ->
-            json.object()
-                .put("image", name)
-                .put("defaultVersion", number)
-                .put("pinned", isPinned)
-                .endObject(),
+        () -> new DefaultJson(name, number, isPinned),
         text -> text.line(outcome.formatted(name, number)));
     return ExitStatus.DONE;
   }
+
+  private record DefaultJson(String image, int defaultVersion, boolean pinned) {}
 }

@@ -6,6 +6,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.LibraryServices;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 public final class DescribeCommand extends LibraryCommand {
   private final Argument<String> name = nameParameter();
@@ -25,8 +26,9 @@ public final class DescribeCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     String text = description.get().isBlank() ? null : description.get().strip();
     library.describe(name.get(), text);
-    printIfJson(
-        json -> json.object().put("image", name.get()).put("description", text).endObject());
+    printIfJson(() -> new DescribeJson(name.get(), text));
     return ExitStatus.DONE;
   }
+
+  private record DescribeJson(String image, @Nullable String description) {}
 }

@@ -4,9 +4,8 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.report.ImageText;
+import io.intarsia.command.report.ImageText.LabelJson;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
@@ -41,14 +40,13 @@ public final class LabelCommand extends LibraryCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     library.label(name.get(), labels);
-    if (program.json()) {
-      ImageSummary image = library.image(name.get());
-      try (JsonOutput json = json()) {
-        json.object().put("image", image.name());
-        ImageText.labels(json, image.details());
-        json.endObject();
-      }
-    }
+    printIfJson(() -> LabelsJson.of(library.image(name.get())));
     return ExitStatus.DONE;
+  }
+
+  record LabelsJson(String image, List<LabelJson> labels) {
+    static LabelsJson of(ImageSummary image) {
+      return new LabelsJson(image.name(), LabelJson.of(image.details()));
+    }
   }
 }

@@ -28,7 +28,9 @@ public final class LockCommand extends LibraryCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     library.lock(name.get(), reason.orNull(), mine.get());
-    printIfJson(json -> json.object().put("image", name.get()).put("locked", true).endObject());
+    printIfJson(() -> new LockJson(name.get(), true));
     return ExitStatus.DONE;
   }
+
+  record LockJson(String image, boolean locked) {}
 }

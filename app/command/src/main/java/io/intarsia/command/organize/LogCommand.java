@@ -7,7 +7,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -27,20 +26,22 @@ public final class LogCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "Show only the changes to this image. This also works for an image that has been removed.");
+          "Show only the changes to this image. This also works for an image that has been"
+              + " removed.");
   private final Argument<Instant> since =
       option(
           "--since",
           "DATE|TIME",
           LogCommand::start,
-          "Show only changes on or after this date (UTC), such as 2026-12-01, or within the last TIME, such as 7d.");
+          "Show only changes on or after this date (UTC), such as 2026-12-01, or within the last"
+              + " TIME, such as 7d.");
 
   public LogCommand(Intarsia program) {
     super(
         program,
         "Show who changed what in the store.",
-        "Changes are listed oldest first. Older releases of Intarsia did not always record the user or the time. A"
-            + " missing value is shown as '-'.");
+        "Changes are listed oldest first. Older releases of Intarsia did not always record the user"
+            + " or the time. A missing value is shown as '-'.");
     withoutOtherStoreWarning();
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");
   }
@@ -62,20 +63,8 @@ public final class LogCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
 
     List<LogEntry> entries = library.log(name.orNull(), since.orNull());
-    printList(entries, LogCommand::json, text -> text(text, entries));
+    printResult(() -> entries, text -> text(text, entries));
     return ExitStatus.DONE;
-  }
-
-  private static void json(JsonOutput json, LogEntry entry) {
-    json.object()
-        .put("record", entry.record())
-        .put("time", entry.time())
-        .put("user", entry.user())
-        .put("action", entry.action())
-        .put("image", entry.image())
-        .putOptional("version", entry.version())
-        .put("detail", entry.detail())
-        .endObject();
   }
 
   private static void text(TextOutput text, List<LogEntry> entries) throws IOException {

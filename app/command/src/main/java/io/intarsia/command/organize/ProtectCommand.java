@@ -3,6 +3,7 @@ package io.intarsia.command.organize;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.images.UndeleteCommand.UndeleteJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
@@ -31,9 +32,11 @@ public final class ProtectCommand extends LibraryCommand {
             program,
             true,
             "Protect versions from retention and removal.",
-            "A protected version cannot be removed until you run 'intarsia unprotect'. The --keep options neither"
-                + " remove nor count it. You need the admin permission on the image.",
-            "Releases without this command can no longer open a store in which a version has been protected.");
+            "A protected version cannot be removed until you run 'intarsia unprotect'. The --keep"
+                + " options neither remove nor count it. You need the admin permission on the"
+                + " image.",
+            "Releases without this command can no longer open a store in which a version has been"
+                + " protected.");
     command.examples("intarsia protect debian@1", "intarsia protect debian@1 debian@2");
     return command;
   }
@@ -72,14 +75,13 @@ public final class ProtectCommand extends LibraryCommand {
       }
     }
     printReport(
-        json -> {
-          json.object().array("versions");
-          for (ImageReference each : updated) {
-            int number = Objects.requireNonNull(each.version());
-            json.object().put("image", each.name()).put("version", number).endObject();
-          }
-          json.endArray().put("protected", protects).endObject();
-        },
+        () ->
+            new ProtectJson(
+                updated.stream()
+                    .map(each ->
+                        new UndeleteJson(each.name(), Objects.requireNonNull(each.version())))
+                    .toList(),
+                protects),
         text -> {
           for (ImageReference each : updated) {
             text.line(each + (protects ? " is protected" : " is not protected"));
@@ -87,4 +89,7 @@ public final class ProtectCommand extends LibraryCommand {
         });
     return status;
   }
+
+  /// @param versions the image and number of each version
+  private record ProtectJson(List<UndeleteJson> versions, boolean isProtected) {}
 }

@@ -20,8 +20,9 @@ public final class RenameCommand extends LibraryCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     library.rename(oldName.get(), newName.get());
-    printIfJson(json ->
-        json.object().put("image", newName.get()).put("renamedFrom", oldName.get()).endObject());
+    printIfJson(() -> new RenameJson(newName.get(), oldName.get()));
     return ExitStatus.DONE;
   }
+
+  private record RenameJson(String image, String renamedFrom) {}
 }

@@ -18,7 +18,7 @@ public final class UnlockCommand extends LibraryCommand {
   @Override
   protected int run(LibraryServices library) throws IOException {
     library.setLocked(name.get(), false);
-    printIfJson(json -> json.object().put("image", name.get()).put("locked", false).endObject());
+    printIfJson(() -> new LockCommand.LockJson(name.get(), false));
     return ExitStatus.DONE;
   }
 }

@@ -28,6 +28,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the steps of {@code intarsia picture}. Each writes one file and reports it. */
@@ -131,14 +132,14 @@ final class PictureSteps {
     double seconds = (System.nanoTime() - started) / NANOS_PER_SECOND;
     if (program.json()) {
       try (JsonOutput json = program.output().jsonOutput()) {
-        json.object().put("file", output.toString()).put("bytes", bytes);
-        if (picture != null) {
-          json.put("width", picture.width()).put("height", picture.height());
-        }
-        if (decibels != null) {
-          json.put("decibels", Math.round(decibels));
-        }
-        json.putSeconds("seconds", seconds).endObject();
+        json.print(
+            new PictureJson(
+                output,
+                bytes,
+                Optional.ofNullable(picture).map(Picture::width),
+                Optional.ofNullable(picture).map(Picture::height),
+                Optional.ofNullable(decibels).map(Math::round),
+                seconds));
       }
       return;
     }
@@ -153,4 +154,15 @@ final class PictureSteps {
       text.line(", " + Durations.text(seconds));
     }
   }
+
+  /// @param width in pixels, for `sense` and `recover`
+  /// @param height in pixels, for `sense` and `recover`
+  /// @param decibels for `sense`: quality of the recovered picture (luminance PSNR)
+  private record PictureJson(
+      Path file,
+      long bytes,
+      Optional<Integer> width,
+      Optional<Integer> height,
+      Optional<Long> decibels,
+      double seconds) {}
 }

@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.cloud.CloudVersion;
@@ -13,18 +12,6 @@ import java.util.stream.Collectors;
 /** Tells what an OpenStack cloud sees of a version. */
 public final class CloudReport {
   private CloudReport() {}
-
-  static void json(JsonOutput json, CloudVersion cloud) {
-    json.object("openstack")
-        .put("id", cloud.id())
-        .put("name", cloud.name())
-        .put("status", cloud.status())
-        .put("visibility", cloud.visibility())
-        .put("hidden", cloud.hidden())
-        .put("diskFormat", cloud.diskFormat())
-        .put("used", cloud.used())
-        .endObject();
-  }
 
   /** The note for a new version or default; empty if the image is not in a cloud. */
   public static Optional<String> afterChange(LibraryServices library, String image, int number) {
@@ -54,5 +41,30 @@ public final class CloudReport {
 
   private static String offer(String image, CloudVersion version) {
     return image + "@" + version.version() + " as " + MessageLine.of(version.text());
+  }
+
+  /// @param id the image's ID in OpenStack
+  /// @param name its name there; empty if it has none
+  /// @param status as in OpenStack, or `damaged` if its record cannot be read
+  /// @param hidden the value of `os_hidden`
+  /// @param used whether it was uploaded or downloaded, so that retention spares the version
+  record OpenstackImageJson(
+      String id,
+      String name,
+      String status,
+      String visibility,
+      boolean hidden,
+      String diskFormat,
+      boolean used) {
+    static OpenstackImageJson of(CloudVersion cloud) {
+      return new OpenstackImageJson(
+          cloud.id(),
+          cloud.name(),
+          cloud.status(),
+          cloud.visibility(),
+          cloud.hidden(),
+          cloud.diskFormat(),
+          cloud.used());
+    }
   }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.RepeatedRows;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
@@ -34,27 +33,6 @@ public final class DamageText {
           .thenComparing(touch -> touch.offset() != null);
 
   private DamageText() {}
-
-  public static void json(JsonOutput json, Damage damage) {
-    json.object()
-        .put("file", damage.file())
-        .put("what", damage.what())
-        .put("kind", damage.kind().label())
-        .put("pack", damage.pack())
-        .put("fingerprint", damage.fingerprint())
-        .put("versions", damage.versions())
-        .array("touches");
-    for (Touch touch : damage.touches()) {
-      json.object()
-          .put("image", touch.image())
-          .put("version", touch.version())
-          .put("partition", touch.partition())
-          .putName("path", touch.path())
-          .putOptional("offset", touch.offset())
-          .endObject();
-    }
-    json.endArray().put("touchesLeftOut", damage.touchesLeftOut()).endObject();
-  }
 
   /** Lists the damage per store file, then each unreadable guest file once. */
   public static void text(TextOutput text, List<Damage> damaged, long leftOut) throws IOException {

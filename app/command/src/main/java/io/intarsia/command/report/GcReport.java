@@ -1,6 +1,5 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.GcResult;
@@ -8,17 +7,6 @@ import java.io.IOException;
 
 public final class GcReport {
   private GcReport() {}
-
-  /** Adds the keys to the open object. */
-  public static void json(JsonOutput json, GcResult result) {
-    json.put("freedBytes", result.freedBytes())
-        .put("waitingBytes", result.waitingBytes())
-        .put("blockedBytes", result.blockedBytes())
-        .put("rewrittenPacks", result.rewrittenPacks())
-        .put("dryRun", result.dryRun())
-        .put("keptBytes", result.keptBytes())
-        .put("deferredBytes", result.deferredBytes());
-  }
 
   static String summary(GcResult result) {
     long freed = result.freedBytes();
@@ -50,7 +38,8 @@ public final class GcReport {
     if (result.blockedBytes() > 0) {
       text.line(
           Sizes.text(result.blockedBytes())
-              + " could not be repacked because the disk is full; free some space and run gc again");
+              + " could not be repacked because the disk is full; free some space and run gc"
+              + " again");
     }
   }
 }

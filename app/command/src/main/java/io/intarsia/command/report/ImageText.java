@@ -3,14 +3,16 @@ package io.intarsia.command.report;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.ImageLock;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats an image's metadata: description, labels, permissions and lock. */
 public final class ImageText {
@@ -18,39 +20,6 @@ public final class ImageText {
 
   public static String right(AccessRight right) {
     return right.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Adds all metadata keys to the open object. */
-  public static void json(JsonOutput json, ImageDetails details) {
-    json.put("description", details.description());
-    labels(json, details);
-    access(json, details);
-    ImageLock lock = details.lock();
-    if (lock != null) {
-      json.object("lock")
-          .put("holder", lock.holder())
-          .put("reason", lock.reason())
-          .put("holderMayCommit", lock.holderMayCommit())
-          .put("since", lock.since().toString())
-          .endObject();
-    }
-  }
-
-  public static void labels(JsonOutput json, ImageDetails details) {
-    json.array("labels");
-    details
-        .labels()
-        .forEach((key, value) -> json.object().put("key", key).put("value", value).endObject());
-    json.endArray();
-  }
-
-  public static void access(JsonOutput json, ImageDetails details) {
-    json.array("access");
-    details
-        .access()
-        .forEach(
-            (who, right) -> json.object().put("who", who).put("right", right(right)).endObject());
-    json.endArray();
   }
 
   /** The lines of {@code show} that are about the image, not the version. */
@@ -102,5 +71,39 @@ public final class ImageText {
     String key = equals < 0 ? label : label.substring(0, equals);
     String value = image.details().labels().get(key);
     return value != null && (equals < 0 || value.equals(label.substring(equals + 1)));
+  }
+
+  /// @param access permissions of users other than the owner
+  /// @param lock missing if the image is unlocked, or its holder was not recorded
+  public record DetailKeys(
+      @Nullable String description,
+      List<LabelJson> labels,
+      List<GrantJson> access,
+      Optional<ImageLock> lock) {
+    public static DetailKeys of(ImageDetails details) {
+      return new DetailKeys(
+          details.description(),
+          LabelJson.of(details),
+          GrantJson.of(details),
+          Optional.ofNullable(details.lock()));
+    }
+  }
+
+  public record LabelJson(String key, String value) {
+    public static List<LabelJson> of(ImageDetails details) {
+      return details.labels().entrySet().stream()
+          .map(each -> new LabelJson(each.getKey(), each.getValue()))
+          .toList();
+    }
+  }
+
+  /// @param who a user or `@group`; `@everybody` means all users
+  /// @param right `read`, `write` or `admin`
+  public record GrantJson(String who, AccessRight right) {
+    public static List<GrantJson> of(ImageDetails details) {
+      return details.access().entrySet().stream()
+          .map(each -> new GrantJson(each.getKey(), each.getValue()))
+          .toList();
+    }
   }
 }

@@ -1,29 +1,16 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.layers.Layer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports the layers of a backing chain, base first. */
 public final class LayerReport {
   private LayerReport() {}
-
-  /** Adds the layers to the open object. */
-  public static void json(JsonOutput json, List<Layer> layers) {
-    json.array("layers");
-    for (Layer layer : layers) {
-      json.object()
-          .put("file", layer.file().toString())
-          .put("version", layer.version())
-          .put("wasThere", layer.wasThere())
-          .put("bytes", layer.bytes())
-          .endObject();
-    }
-    json.endArray();
-  }
 
   /**
    * Prints one line per layer.
@@ -34,6 +21,21 @@ public final class LayerReport {
     for (Layer layer : layers) {
       String what = layer.wasThere() ? "already present" : Sizes.text(layer.bytes()) + " " + done;
       text.line(layer.version() + " in " + layer.file() + ", " + what);
+    }
+  }
+
+  /// @param wasThere whether the file (`checkout`) or version (`checkin`) already existed
+  /// @param bytes data written to the file, or added to the store
+  public record LayerJson(Path file, String version, boolean wasThere, long bytes) {
+    /** Empty without {@code --layers}. */
+    public static Optional<List<LayerJson>> of(List<Layer> layers) {
+      return layers.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              layers.stream()
+                  .map(layer ->
+                      new LayerJson(layer.file(), layer.version(), layer.wasThere(), layer.bytes()))
+                  .toList());
     }
   }
 }

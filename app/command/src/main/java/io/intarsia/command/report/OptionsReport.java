@@ -2,7 +2,6 @@ package io.intarsia.command.report;
 
 import io.intarsia.catalog.PatchOption;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.status.ImageOptions;
@@ -10,33 +9,11 @@ import io.intarsia.library.status.ImageOptions.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the options of {@code patch} that apply to an image. */
 public final class OptionsReport {
   private OptionsReport() {}
-
-  public static void json(JsonOutput json, Map<String, ImageOptions> images) {
-    json.array();
-    images.forEach((image, options) -> {
-      json(json.object().put("image", image), options);
-      json.endObject();
-    });
-    json.endArray();
-  }
-
-  /** Adds a key to the open object. */
-  static void json(JsonOutput json, ImageOptions options) {
-    json.array("patchOptions");
-    for (Entry entry : options.entries()) {
-      json.object()
-          .put("option", entry.option().kind().word())
-          .put("values", entry.option().values())
-          .put("inherited", entry.isInherited())
-          .put("inheritedFrom", entry.from())
-          .endObject();
-    }
-    json.endArray();
-  }
 
   public static void text(TextOutput text, Map<String, ImageOptions> images) throws IOException {
     int width = images.keySet().stream().mapToInt(String::length).max().orElse(0);
@@ -74,5 +51,29 @@ public final class OptionsReport {
       case IGNOREFILE, VEX -> name + " with " + Counts.text(values.size(), "file", "files");
       case NO_BOOT, SECURITY, EXCLUDE -> name;
     };
+  }
+
+  public record ImageOptionsJson(String image, List<PatchOptionJson> patchOptions) {
+    public static ImageOptionsJson of(String image, ImageOptions options) {
+      return new ImageOptionsJson(image, PatchOptionJson.of(options));
+    }
+  }
+
+  /// @param option the name of a [saved option](patch.md#saved-options), without `--`
+  /// @param values its argument, the contents of its files, or `yes` for a flag; empty if it is
+  ///   reset to the default
+  /// @param inheritedFrom the image, if you can read it
+  record PatchOptionJson(
+      String option, List<String> values, boolean inherited, @Nullable String inheritedFrom) {
+    static List<PatchOptionJson> of(ImageOptions options) {
+      return options.entries().stream()
+          .map(entry ->
+              new PatchOptionJson(
+                  entry.option().kind().word(),
+                  entry.option().values(),
+                  entry.isInherited(),
+                  entry.from()))
+          .toList();
+    }
   }
 }

@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.bytes.security.Passwords;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.remote.download.Origin;
@@ -16,21 +15,6 @@ final class OriginReport {
   /** Versions that older releases stored have secret links in their notes. */
   private static @Nullable String shown(@Nullable String location) {
     return location == null ? null : Passwords.withoutLinks(location);
-  }
-
-  static void json(JsonOutput json, @Nullable Origin origin) {
-    if (origin != null) {
-      json.object("source")
-          .put("url", shown(origin.source().url()))
-          .put("upstream", origin.upstream())
-          .put("algorithm", origin.checksum().algorithm())
-          .put("checksum", origin.checksum().hex())
-          .put("verified", origin.isVerified())
-          .put("checksums", shown(origin.source().checksums()))
-          .put("keyring", shown(origin.source().keyring()))
-          .put("signedBy", origin.signer())
-          .endObject();
-    }
   }
 
   static void text(TextOutput text, int width, @Nullable Origin origin) throws IOException {
@@ -62,6 +46,37 @@ final class OriginReport {
               ? "not checked"
               : MessageLine.printable(
                   "good, by key " + origin.signer() + " in " + shown(origin.source().keyring())));
+    }
+  }
+
+  /// @param url without credentials; a query is replaced with `?***`
+  /// @param upstream the name given to `checkin --upstream`
+  /// @param algorithm `SHA-256` or `SHA-512`
+  /// @param checksum of the downloaded file
+  /// @param verified whether it was compared with `--sha256`, `--sha512` or `--checksums`
+  /// @param checksums URL or path, as given to `checkin`
+  /// @param keyring URL or path, as given to `checkin`
+  /// @param signedBy fingerprint of the primary key that signed the list; null if no signature was
+  ///   checked
+  record SourceJson(
+      String url,
+      @Nullable String upstream,
+      String algorithm,
+      String checksum,
+      boolean verified,
+      @Nullable String checksums,
+      @Nullable String keyring,
+      @Nullable String signedBy) {
+    static SourceJson of(Origin origin) {
+      return new SourceJson(
+          Objects.requireNonNull(shown(origin.source().url())),
+          origin.upstream(),
+          origin.checksum().algorithm(),
+          origin.checksum().hex(),
+          origin.isVerified(),
+          shown(origin.source().checksums()),
+          shown(origin.source().keyring()),
+          origin.signer());
     }
   }
 }

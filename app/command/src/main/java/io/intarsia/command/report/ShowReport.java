@@ -2,7 +2,6 @@ package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.PartitionTypeNames;
 import io.intarsia.command.terminal.Sizes;
@@ -11,8 +10,6 @@ import io.intarsia.command.terminal.Times;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.manifest.PlaceEntry.Area;
-import io.intarsia.library.manifest.PlaceEntry.Segment;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.library.view.ListedFile;
@@ -26,8 +23,6 @@ import io.intarsia.remote.download.Origin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,122 +31,9 @@ public final class ShowReport {
 
   private ShowReport() {}
 
-  public static void json(
-      JsonOutput json,
-      VersionDetails details,
-      InstalledSoftware software,
-      ImageSummary image,
-      ImageOptions options,
-      @Nullable CloudVersion cloud) {
-    VersionsReport.begin(json, details.summary());
-    json.put("trusted", details.isTrusted())
-        .put("untrustedReason", details.distrust())
-        .put("format", details.format())
-        .put("leftOut", details.leftOut())
-        .put("notes", Origin.otherNotes(details.notes()))
-        .put("droppedBytes", details.droppedBytes());
-    json(json, details.dropped());
-    json.put("readers", details.readers()).array("disks");
-    for (DiskDetails disk : details.disks()) {
-      json.object()
-          .put("name", disk.name())
-          .put("target", disk.target())
-          .put("virtualBytes", disk.virtualBytes())
-          .put("scheme", disk.scheme())
-          .put("sha256", disk.sha256())
-          .put("problems", disk.problems())
-          .array("partitions", disk.partitions(), ShowReport::json)
-          .endObject();
-    }
-    json.endArray().array("attachments");
-    for (ListedFile file : details.attachments()) {
-      json.object()
-          .putName("name", name(file))
-          .put("size", file.size())
-          .put("sha256", file.sha256())
-          .endObject();
-    }
-    json.endArray();
-    VersionDetails.FileDetails kept = details.file();
-    if (kept != null) {
-      json.object("file")
-          .put("format", kept.format())
-          .put("size", kept.bytes())
-          .put("sha256", kept.sha256())
-          .endObject();
-    }
-    if (cloud != null) {
-      CloudReport.json(json, cloud);
-    }
-    OriginReport.json(json, Origin.of(details.notes()));
-    SoftwareReport.json(json, software);
-    json.put("owner", image.owner());
-    ImageText.json(json, image.details());
-    OptionsReport.json(json, options);
-    json.endObject();
-  }
-
-  /** Lists the data that was replaced with zeros. */
-  static void json(JsonOutput json, List<Dropped> dropped) {
-    json.array("dropped");
-    for (Dropped each : dropped) {
-      json.object()
-          .put("what", each.what())
-          .put("where", each.where())
-          .put("bytes", each.bytes())
-          .endObject();
-    }
-    json.endArray();
-  }
-
   /** The path without its leading slash. */
-  private static byte[] name(ListedFile file) {
+  static byte[] name(ListedFile file) {
     return Arrays.copyOfRange(file.path(), 1, file.path().length);
-  }
-
-  private static void json(JsonOutput json, PartitionDetails partition) {
-    FileSystemDetails filesystem = partition.filesystem();
-    json.object()
-        .put("name", partition.name())
-        .put("kind", partition.kind().name().toLowerCase(Locale.ROOT))
-        .putOptional("offset", partition.offset())
-        .put("length", partition.length())
-        .put("type", partition.type())
-        .put("uuid", partition.uuid())
-        .put("label", partition.label())
-        .put("root", partition.root())
-        .put("rootDirectory", partition.rootDirectory())
-        .put("problem", partition.problem())
-        .put("filesystem", filesystem == null ? null : filesystem.type());
-    if (filesystem != null) {
-      json.put("understood", filesystem.understood())
-          .put("filesystemUuid", filesystem.uuid())
-          .put("filesystemLabel", filesystem.label())
-          .put("blockSize", filesystem.blockSize())
-          .put("files", filesystem.files())
-          .put("directories", filesystem.directories())
-          .put("notes", filesystem.notes());
-    }
-    if (!partition.segments().isEmpty()) {
-      segments(json, partition.segments());
-    }
-    json.endObject();
-  }
-
-  private static void segments(JsonOutput json, List<Segment> segments) {
-    json.array("segments");
-    for (Segment segment : segments) {
-      json.object().put("length", segment.length());
-      if (segment.areas().size() > 1) {
-        json.put("stripeBytes", segment.stripeBytes());
-      }
-      json.array("areas");
-      for (Area area : segment.areas()) {
-        json.object().put("disk", "d" + area.disk()).put("offset", area.offset()).endObject();
-      }
-      json.endArray().endObject();
-    }
-    json.endArray();
   }
 
   public static void text(

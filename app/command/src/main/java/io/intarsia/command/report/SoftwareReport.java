@@ -1,6 +1,5 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
@@ -17,28 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Summarizes a version's operating system and package counts. */
 final class SoftwareReport {
   private SoftwareReport() {}
-
-  static void json(JsonOutput json, InstalledSoftware software) {
-    OperatingSystem system = software.system();
-    if (system == null) {
-      json.put("system", (String) null);
-    } else {
-      json.object("system")
-          .put("id", system.id())
-          .put("name", system.name())
-          .put("release", system.release())
-          .put("architecture", system.architecture())
-          .put("kernels", system.kernels())
-          .put("boot", system.boot())
-          .put("hostname", system.hostname())
-          .endObject();
-    }
-    json.array("packages");
-    count(software)
-        .forEach((manager, count) ->
-            json.object().put("manager", manager).put("count", count).endObject());
-    json.endArray().put("packageNotes", software.notes());
-  }
 
   static void text(TextOutput text, int width, InstalledSoftware software) throws IOException {
     OperatingSystem system = software.system();
@@ -79,4 +56,23 @@ final class SoftwareReport {
     }
     return counts;
   }
+
+  /// @param packageNotes package databases that could not be read or have unapplied logs, and why,
+  ///   or that language packages have not been counted yet; if there are any, the list is
+  ///   incomplete
+  record SoftwareKeys(
+      @Nullable OperatingSystem system,
+      List<PackageCountJson> packages,
+      List<String> packageNotes) {
+    static SoftwareKeys of(InstalledSoftware software) {
+      return new SoftwareKeys(
+          software.system(),
+          count(software).entrySet().stream()
+              .map(each -> new PackageCountJson(each.getKey(), each.getValue()))
+              .toList(),
+          software.notes());
+    }
+  }
+
+  record PackageCountJson(String manager, long count) {}
 }

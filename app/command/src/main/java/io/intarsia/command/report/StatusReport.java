@@ -21,69 +21,22 @@ import org.jspecify.annotations.Nullable;
 public final class StatusReport {
   private StatusReport() {}
 
-  /** Adds the key {@code status}. */
-  static void json(JsonOutput json, VersionStatus status) {
-    json.object("status")
-        .put("state", status.state().word())
-        .put("reason", orNull(status.reason()));
-    author(json, status.decision() == null ? null : status.decision().by());
-    scan(json, "scan", status.scan());
-    boot(json, status.boot());
-    VersionStatus.Conflicts conflicts = status.conflicts();
-    if (conflicts == null) {
-      json.put("conflicts", (String) null);
-    } else {
-      json.object("conflicts").put("count", conflicts.count()).put("paths", conflicts.paths());
-      author(json, conflicts.by()).endObject();
-    }
-    json.put("patchProblem", orNull(status.problem()));
-    omissions(json, status.omissions());
-    json.endObject();
-  }
-
   /** Adds the key {@code notUpdated}. */
   public static void omissions(JsonOutput json, List<Omission> omissions) {
-    json.array(
-        "notUpdated",
-        omissions,
-        (out, each) ->
-            out.object().put("cause", each.cause().word()).put("name", each.name()).endObject());
+    json.putRecord("notUpdated", omissions);
   }
 
   public static void scan(JsonOutput json, String key, VersionStatus.@Nullable Scan scan) {
-    if (scan == null) {
-      json.put(key, (String) null);
-      return;
-    }
-    json.object(key)
-        .put("complete", scan.isComplete())
-        .put("findings", scan.findings())
-        .put("fixable", scan.fixable().total());
-    json.object("fixableBySeverity");
-    bySeverity(scan.fixable()).forEach(each -> json.put(each.getKey(), (long) each.getValue()));
-    author(json.endObject(), scan.by()).endObject();
+    json.putRecord(key, VersionStatusJson.ScanStatusJson.of(scan));
   }
 
   public static void boot(JsonOutput json, VersionStatus.@Nullable Boot boot) {
-    if (boot == null) {
-      json.put("boot", (String) null);
-      return;
-    }
-    json.object("boot")
-        .put("result", boot.result().word())
-        .put("reason", boot.reason())
-        .put("failedServices", boot.failedServices())
-        .put("servicesComplete", boot.knowsServices());
-    author(json, boot.by()).endObject();
+    json.putRecord("boot", VersionStatusJson.BootStatusJson.of(boot));
   }
 
   static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
     return json.put("by", by == null ? null : by.name())
-        .put("at", by == null ? null : by.at().toString());
-  }
-
-  private static @Nullable String orNull(String text) {
-    return text.isEmpty() ? null : text;
+        .putRecord("at", by == null ? null : by.at());
   }
 
   /** The most severe first. */

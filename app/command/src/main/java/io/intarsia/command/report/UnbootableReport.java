@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.inspection.UnbootableVersion;
 import java.io.IOException;
@@ -10,15 +9,6 @@ import java.util.List;
 /** The output of {@code outdated --unbootable}. */
 public final class UnbootableReport {
   private UnbootableReport() {}
-
-  public static void json(JsonOutput json, UnbootableVersion each) {
-    json.object()
-        .put("image", each.image())
-        .put("version", each.version())
-        .putOptional("lastGood", each.lastGood() == null ? null : Long.valueOf(each.lastGood()))
-        .put("problems", each.problems())
-        .endObject();
-  }
 
   public static void text(TextOutput text, List<UnbootableVersion> found) throws IOException {
     if (!found.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.DamagedLayers;
@@ -24,22 +23,6 @@ public final class VerifyReport {
       "run 'intarsia repair' on the host of each damaged live image, which 'intarsia live' shows";
 
   private VerifyReport() {}
-
-  public static void json(JsonOutput json, VerifyResult result) {
-    json.object()
-        .put("checkedChunks", result.checkedChunks())
-        .put("checkedBytes", result.checkedBytes())
-        .put("dataBytes", result.dataBytes())
-        .put("readBytes", result.readBytes())
-        .put("skippedBytes", result.skippedBytes())
-        .array("damaged", result.damaged(), DamageText::json)
-        .put("damagedLeftOut", result.damagedLeftOut())
-        .put("healable", result.healable())
-        .put("unprotected", result.unprotected())
-        .put("orphanedObjects", result.orphanedObjects())
-        .put("orphanedBytes", result.orphanedBytes())
-        .endObject();
-  }
 
   public static void text(TextOutput text, VerifyResult result) throws IOException {
     text.line(
@@ -110,13 +93,15 @@ public final class VerifyReport {
                 ServiceStore.isEssential(each.file()) || each.file().equals(ServicePaths.FOLDER))
         || damaged.stream().filter(each -> each.kind() == Kind.SETTINGS).count() > 1) {
       advice.add(
-          "run 'intarsia repair' to rebuild the damaged files, with '--from BACKUP' if you have a backup of this store");
+          "run 'intarsia repair' to rebuild the damaged files, with '--from BACKUP' if you have a"
+              + " backup of this store");
     } else if (!kinds.isEmpty()) {
       advice.add("run 'intarsia repair' to rebuild the damaged files (no other copy is needed)");
     }
     if (kinds.contains(Kind.HEADER)) {
       advice.add(
-          "if the header's spare copy, 'store.copy', is damaged too, restore the header from a backup of this store");
+          "if the header's spare copy, 'store.copy', is damaged too, restore the header from a"
+              + " backup of this store");
     }
     if (damaged.stream().anyMatch(OutdatedLiveImages::includes)) {
       advice.add(LIVE_ADVICE);

@@ -2,7 +2,6 @@ package io.intarsia.command.report;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -15,32 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 public final class VersionsReport {
   private VersionsReport() {}
-
-  public static void json(JsonOutput json, VersionSummary version) {
-    begin(json, version).endObject();
-  }
-
-  /** Begins the object of a version, to which the caller may add keys. */
-  static JsonOutput begin(JsonOutput json, VersionSummary version) {
-    json.object()
-        .put("image", version.image())
-        .put("version", version.version())
-        .put("id", version.id())
-        .put("created", version.created())
-        .put("derivedFrom", version.derivedFrom())
-        .put("message", version.message())
-        .put("virtualBytes", version.virtualBytes())
-        .put("dataBytes", version.dataBytes())
-        .put("newBytes", version.newBytes())
-        .put("storedBytes", version.storedBytes())
-        .put("default", version.isDefault())
-        .put("lost", version.lost())
-        .put("author", version.author())
-        .put("removed", version.removed())
-        .put("protected", version.isProtected());
-    StatusReport.json(json, version.status());
-    return json;
-  }
 
   public static void text(TextOutput text, List<VersionSummary> versions) throws IOException {
     new Columns<VersionSummary>()
@@ -86,5 +59,48 @@ public final class VersionsReport {
     return (version.isProtected() ? "(protected) " : "")
         + (version.lost() == 0 ? "" : "(damaged) ")
         + message;
+  }
+
+  /// @param derivedFrom `NAME@V`
+  /// @param newBytes uncompressed size of the chunks it added
+  /// @param lost chunks and objects that the last `verify` or `repair` found to be lost
+  /// @param author user who checked it in, if known
+  /// @param removed time of removal
+  public record VersionJson(
+      String image,
+      int version,
+      String id,
+      String created,
+      @Nullable String derivedFrom,
+      @Nullable String message,
+      long virtualBytes,
+      long dataBytes,
+      long newBytes,
+      long storedBytes,
+      boolean isDefault,
+      long lost,
+      @Nullable String author,
+      @Nullable String removed,
+      boolean isProtected,
+      VersionStatusJson status) {
+    public static VersionJson of(VersionSummary version) {
+      return new VersionJson(
+          version.image(),
+          version.version(),
+          version.id(),
+          version.created(),
+          version.derivedFrom(),
+          version.message(),
+          version.virtualBytes(),
+          version.dataBytes(),
+          version.newBytes(),
+          version.storedBytes(),
+          version.isDefault(),
+          version.lost(),
+          version.author(),
+          version.removed(),
+          version.isProtected(),
+          VersionStatusJson.of(version.status()));
+    }
   }
 }

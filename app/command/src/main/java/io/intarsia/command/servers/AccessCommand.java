@@ -6,6 +6,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.ImageText;
+import io.intarsia.command.report.ImageText.GrantJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -38,11 +39,11 @@ public final class AccessCommand extends LibraryCommand {
     super(
         program,
         "Show or change the permissions of an image.",
-        "With 'read', a user can read the image's versions. With 'write', a user can also add versions, change the"
-            + " description and labels, and lock the image. 'admin' allows everything. Specify a group as @GROUP;"
-            + " @everybody means all users.",
-        "Permissions apply to users who connect through 'intarsia serve'. They do not restrict the store's"
-            + " administrators, or anyone with direct access to the store's files.");
+        "With 'read', a user can read the image's versions. With 'write', a user can also add"
+            + " versions, change the description and labels, and lock the image. 'admin' allows"
+            + " everything. Specify a group as @GROUP; @everybody means all users.",
+        "Permissions apply to users who connect through 'intarsia serve'. They do not restrict the"
+            + " store's administrators, or anyone with direct access to the store's files.");
     examples(
         "intarsia access debian",
         "intarsia access debian --grant alice:write --grant @everybody:read",
@@ -76,11 +77,7 @@ public final class AccessCommand extends LibraryCommand {
     }
     String currentOwner = owner.orElse(image.owner());
     printResult(
-        json -> {
-          json.object().put("image", image.name()).put("owner", currentOwner);
-          ImageText.access(json, image.details());
-          json.endObject();
-        },
+        () -> new AccessJson(image.name(), currentOwner, GrantJson.of(image.details())),
         text -> text(text, currentOwner, image));
     return ExitStatus.DONE;
   }
@@ -94,4 +91,6 @@ public final class AccessCommand extends LibraryCommand {
     }
     text.table(rows, "ll");
   }
+
+  private record AccessJson(String image, String owner, List<GrantJson> access) {}
 }

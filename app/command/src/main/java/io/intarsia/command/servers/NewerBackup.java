@@ -2,7 +2,6 @@ package io.intarsia.command.servers;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
@@ -93,11 +92,12 @@ record NewerBackup(String vm, String version, String disk, Instant time) {
     return Duration.ofSeconds(Math.max(0, Duration.between(time, Instant.now()).toSeconds()));
   }
 
-  void json(JsonOutput json) {
-    json.put("vm", vm)
-        .put("version", version)
-        .put("target", disk)
-        .put("ageSeconds", age(time).toSeconds())
-        .put("command", restoreCommand());
+  /// @param target the disk that was read from the live image
+  /// @param command the command that restores the VM
+  record NewerBackupJson(
+      String vm, String version, String target, Duration ageSeconds, String command) {}
+
+  NewerBackupJson json() {
+    return new NewerBackupJson(vm, version, disk, age(time), restoreCommand());
   }
 }

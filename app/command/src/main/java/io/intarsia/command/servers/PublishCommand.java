@@ -8,14 +8,17 @@ import io.intarsia.command.report.PublishReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.publish.PublishService.Publication;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 public final class PublishCommand extends LibraryCommand {
   private static final Columns<Publication> TABLE =
@@ -42,7 +45,8 @@ public final class PublishCommand extends LibraryCommand {
       option(
           "--url",
           "URL",
-          "The server URL to use in the printed links. Default: the --store URL, if any; otherwise http://127.0.0.1:8470.");
+          "The server URL to use in the printed links. Default: the --store URL, if any; otherwise"
+              + " http://127.0.0.1:8470.");
   private final Argument<Boolean> disable =
       flag("--disable", "Turn off publishing for the whole store, including existing links.");
   private final Argument<Boolean> enable = flag("--enable", "Undo --disable.");
@@ -51,9 +55,9 @@ public final class PublishCommand extends LibraryCommand {
     super(
         program,
         "Let anyone download an image from the server, without a login.",
-        "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
-            + " @V, Intarsia publishes the current default version, and also each version that becomes the default in"
-            + " the future.");
+        "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is"
+            + " published. Without @V, Intarsia publishes the current default version, and also"
+            + " each version that becomes the default in the future.");
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 
@@ -72,11 +76,11 @@ public final class PublishCommand extends LibraryCommand {
     } else if (togglesPublishing) {
       service.setEnabled(!disable.get());
       printReport(
-          json -> json.object().put("enabled", !disable.get()).endObject(),
+          () -> new PublishingJson(!disable.get()),
           text -> text.line("publishing is " + (disable.get() ? "disabled" : "enabled")));
     } else {
       var all = service.list();
-      printList(all, (json, each) -> json(json, each).endObject(), text -> TABLE.print(text, all));
+      printList(all, PublicationJson::of, text -> TABLE.print(text, all));
     }
     return ExitStatus.DONE;
   }
@@ -97,21 +101,11 @@ public final class PublishCommand extends LibraryCommand {
                 + "# Use --url to change the server's address.\n";
     if (published.original() != null) {
       program.note(
-          "the original file (--keep-file) is published too, including any snapshots and metadata in it");
+          "the original file (--keep-file) is published too, including any snapshots and metadata"
+              + " in it");
     }
     printResult(
-        json -> {
-          json(json, published.publication())
-              .put("url", PublishReport.url(server, published, 0))
-              .put("sha256", published.sha256())
-              .put("page", PublishReport.page(server, published))
-              .array("disks");
-          for (int disk = 0; disk < published.disks().size(); disk++) {
-            json.object().put("url", PublishReport.url(server, published, disk));
-            json.put("sha256", published.disks().get(disk)).endObject();
-          }
-          json.endArray().endObject();
-        },
+        () -> PublishedJson.of(server, published),
         text -> {
           text.line(hint + "# Download page, to send to others");
           text.line(PublishReport.page(server, published));
@@ -121,11 +115,49 @@ public final class PublishCommand extends LibraryCommand {
         });
   }
 
-  private static JsonOutput json(JsonOutput json, Publication each) {
-    json.object().put("image", each.image()).put("followsDefault", each.followsDefault());
-    json.put("link", each.link()).put("expires", Objects.toString(each.expires(), null));
-    json.array("versions");
-    each.versions().forEach(json::add);
-    return json.endArray();
+  private record PublishingJson(boolean enabled) {}
+
+  /// @param followsDefault whether future default versions become readable too
+  /// @param link the ID that `unpublish --link` accepts; null if it is public
+  /// @param expires null if it never expires
+  /// @param versions the versions that are readable now
+  record PublicationJson(
+      String image,
+      boolean followsDefault,
+      @Nullable String link,
+      @Nullable Instant expires,
+      List<Integer> versions) {
+    static PublicationJson of(Publication each) {
+      return new PublicationJson(
+          each.image(), each.followsDefault(), each.link(), each.expires(), each.versions());
+    }
   }
+
+  /// @param url the numbered link to the first disk's qcow2 file; a secret link is shown only once
+  /// @param sha256 of that file
+  /// @param page the link to the page that lists the version's files
+  /// @param disks all disks, in order
+  record PublishedJson(
+      PublicationJson publicationKeys,
+      String url,
+      String sha256,
+      String page,
+      List<PublishedDiskJson> disks) {
+    static PublishedJson of(String server, PublishService.Published published) {
+      return new PublishedJson(
+          PublicationJson.of(published.publication()),
+          PublishReport.url(server, published, 0),
+          published.sha256(),
+          PublishReport.page(server, published),
+          IntStream.range(0, published.disks().size())
+              .mapToObj(disk ->
+                  new PublishedDiskJson(
+                      PublishReport.url(server, published, disk), published.disks().get(disk)))
+              .toList());
+    }
+  }
+
+  /// @param url the numbered link to its qcow2 file
+  /// @param sha256 of that file
+  private record PublishedDiskJson(String url, String sha256) {}
 }

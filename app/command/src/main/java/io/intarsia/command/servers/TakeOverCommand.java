@@ -4,12 +4,12 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.servers.NewerBackup.NewerBackupJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.vms.LeftBehind;
-import io.intarsia.command.vms.LiveCommand;
+import io.intarsia.command.vms.LiveCommand.LiveJson;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -28,18 +28,21 @@ public final class TakeOverCommand extends LibraryCommand {
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Leave unflushed writes behind, although the other host could still commit them. If the journal is damaged, resume from the last commit.");
+          "Leave unflushed writes behind, although the other host could still commit them. If the"
+              + " journal is damaged, resume from the last commit.");
 
   public TakeOverCommand(Intarsia program) {
     super(
         program,
         "Move a live image to this host from another host in the cluster.",
         "All disks of a VM move together, whichever of them you name.",
-        "If the other host's node is running, it first commits the live image, and nothing is lost.",
-        "If that host has failed, the live image resumes with all of its flushed writes. Without a journal, as with local"
-            + " durability, it resumes from its last commit; the command says how old that is, and"
-            + " names a newer backup of the VM if there is one. Uncommitted changes also stay on the other host, in a"
-            + " renamed live image: for example, vm1 on host2 becomes vm1-host2.");
+        "If the other host's node is running, it first commits the live image, and nothing is"
+            + " lost.",
+        "If that host has failed, the live image resumes with all of its flushed writes. Without a"
+            + " journal, as with local durability, it resumes from its last commit; the command"
+            + " says how old that is, and names a newer backup of the VM if there is one."
+            + " Uncommitted changes also stay on the other host, in a renamed live image: for"
+            + " example, vm1 on host2 becomes vm1-host2.");
     examples("intarsia --store cluster.toml takeover vm1");
   }
 
@@ -148,7 +151,7 @@ public final class TakeOverCommand extends LibraryCommand {
         (state == null ? "" : ", resuming from " + state)
             + (age == null ? "" : ", which is " + Durations.age(age) + " old");
     printReport(
-        json -> json(json, taken, age, backup),
+        () -> new TakeoverJson(LiveJson.of(taken), age, backup == null ? null : backup.json()),
         text ->
             text.line(
                 taken.name()
@@ -156,16 +159,10 @@ public final class TakeOverCommand extends LibraryCommand {
                     + (isReplayed ? ", with its flushed writes" : resumed)));
   }
 
-  private static void json(
-      JsonOutput json, LiveImage taken, @Nullable Duration age, @Nullable NewerBackup backup) {
-    LiveCommand.keys(json.object(), taken)
-        .putOptional("stateAgeSeconds", age == null ? null : age.toSeconds());
-    if (backup == null) {
-      json.put("newerBackup", (String) null);
-    } else {
-      backup.json(json.object("newerBackup"));
-      json.endObject();
-    }
-    json.endObject();
-  }
+  /// @param stateAgeSeconds the age of the last flush, commit or version that it resumes from; null
+  ///   if that is unknown, or a running host has handed over all writes
+  private record TakeoverJson(
+      LiveJson liveKeys,
+      @Nullable Duration stateAgeSeconds,
+      @Nullable NewerBackupJson newerBackup) {}
 }

@@ -7,7 +7,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -46,8 +45,8 @@ public final class TokenCommand extends LibraryCommand {
   private final Argument<Boolean> feed =
       flag(
           "--feed",
-          "Restrict the token to reading /feed, the server's Atom feed of updates to base images. Such a token can be"
-              + " included in the URL: /feed?token=TOKEN.");
+          "Restrict the token to reading /feed, the server's Atom feed of updates to base images."
+              + " Such a token can be included in the URL: /feed?token=TOKEN.");
   private final Argument<Duration> expires =
       option(
           "--expires",
@@ -61,7 +60,8 @@ public final class TokenCommand extends LibraryCommand {
       option(
           "--user",
           "USER",
-          "The user that the token belongs to. Default: you. Only administrators can create tokens for other users.");
+          "The user that the token belongs to. Default: you. Only administrators can create tokens"
+              + " for other users.");
 
   enum Action {
     create,
@@ -72,9 +72,9 @@ public final class TokenCommand extends LibraryCommand {
     super(
         program,
         "List, create or revoke access tokens.",
-        "A token lets a program authenticate as a user, with at most that user's permissions. The token is shown"
-            + " only once, when it is created. Send it in an 'Authorization: Bearer TOKEN' header, or as the"
-            + " password in HTTP Basic authentication.");
+        "A token lets a program authenticate as a user, with at most that user's permissions. The"
+            + " token is shown only once, when it is created. Send it in an 'Authorization: Bearer"
+            + " TOKEN' header, or as the password in HTTP Basic authentication.");
     examples(
         "intarsia token create 'nightly build' --user anna --image web --expires 30d",
         "intarsia token create --user anna --read-only",
@@ -92,7 +92,8 @@ public final class TokenCommand extends LibraryCommand {
     refuseIf(
         action.orNull() != Action.create
             && (hasRestrictions || !expires.isAbsent() || !user.isAbsent()),
-        "--read-only, --write, --release, --feed, --image, --expires and --user require 'token create'");
+        "--read-only, --write, --release, --feed, --image, --expires and --user require 'token"
+            + " create'");
     refuseIf(limits > 1, "--read-only, --write, --release and --feed are mutually exclusive");
   }
 
@@ -102,14 +103,13 @@ public final class TokenCommand extends LibraryCommand {
       Action chosen = action.orNull();
       if (chosen == null) {
         List<AccessToken> tokens = accounts.tokens();
-        printList(
-            tokens, (json, token) -> json(json, token).endObject(), text -> text(text, tokens));
+        printList(tokens, TokenJson::of, text -> text(text, tokens));
       } else if (chosen == Action.create) {
         print(accounts.createToken(request()));
       } else {
         accounts.revokeToken(idOrPurpose.get());
         printReport(
-            json -> json.object().put("revoked", idOrPurpose.get()).endObject(),
+            () -> new TokenRevokeJson(idOrPurpose.get()),
             text -> text.line("revoked " + idOrPurpose.get()));
       }
     }
@@ -143,9 +143,7 @@ public final class TokenCommand extends LibraryCommand {
 
   private void print(NewToken newToken) throws IOException {
     if (program.json()) {
-      try (JsonOutput json = json()) {
-        json(json, newToken.token()).put("token", newToken.secret()).endObject();
-      }
+      printIfJson(() -> new TokenCreateJson(TokenJson.of(newToken.token()), newToken.secret()));
       return;
     }
     try (TextOutput text = text()) {
@@ -181,15 +179,35 @@ public final class TokenCommand extends LibraryCommand {
     return rights.name().toLowerCase(Locale.ROOT);
   }
 
-  private static JsonOutput json(JsonOutput json, AccessToken token) {
-    return json.object()
-        .put("id", token.id())
-        .put("user", token.user())
-        .put("purpose", token.purpose())
-        .put("rights", label(token.allowed()))
-        .put("images", List.copyOf(new TreeSet<>(token.images())))
-        .put("created", token.created().toString())
-        .put("expires", token.expires() == null ? null : token.expires().toString())
-        .put("used", token.used() == null ? null : token.used().toString());
+  /// @param revoked the token's ID
+  private record TokenRevokeJson(String revoked) {}
+
+  /// @param token the secret; shown only once
+  private record TokenCreateJson(TokenJson tokenKeys, String token) {}
+
+  /// @param rights maximum permission: `feed`, `read`, `write`, `release` or `all`
+  /// @param images the images it is limited to; empty for all
+  /// @param expires null if it never expires
+  /// @param used time of last use, accurate to an hour
+  record TokenJson(
+      String id,
+      String user,
+      String purpose,
+      String rights,
+      Set<String> images,
+      Instant created,
+      @Nullable Instant expires,
+      @Nullable Instant used) {
+    static TokenJson of(AccessToken token) {
+      return new TokenJson(
+          token.id(),
+          token.user(),
+          token.purpose(),
+          label(token.allowed()),
+          new TreeSet<>(token.images()),
+          token.created(),
+          token.expires(),
+          token.used());
+    }
   }
 }

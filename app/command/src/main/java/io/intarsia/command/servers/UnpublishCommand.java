@@ -19,8 +19,9 @@ public final class UnpublishCommand extends LibraryCommand {
           "--link",
           "ID",
           StoredPublications::linkId,
-          "Revoke only one link that was created by 'intarsia publish --secret'. Give its URL, or its ID from"
-              + " 'intarsia publish'. The ID 'public' ends public access and keeps the secret links.");
+          "Revoke only one link that was created by 'intarsia publish --secret'. Give its URL, or"
+              + " its ID from 'intarsia publish'. The ID 'public' ends public access and keeps the"
+              + " secret links.");
 
   public UnpublishCommand(Intarsia program) {
     super(program, "Stop publishing an image, and revoke its download links.");
@@ -31,7 +32,7 @@ public final class UnpublishCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     library.publishing().unpublish(image.get(), link.orNull());
     printReport(
-        json -> json.object().put("unpublished", image.get().toString()).endObject(),
+        () -> new UnpublishJson(image.get()),
         text ->
             text.line(
                 switch (link.orElse("")) {
@@ -41,4 +42,7 @@ public final class UnpublishCommand extends LibraryCommand {
                 }));
     return ExitStatus.DONE;
   }
+
+  /// @param unpublished `NAME` or `NAME@V`
+  private record UnpublishJson(ImageReference unpublished) {}
 }

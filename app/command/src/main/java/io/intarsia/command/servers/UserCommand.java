@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -41,7 +40,8 @@ public final class UserCommand extends LibraryCommand {
       option(
           "--email",
           "ADDRESS",
-          "With 'add' or 'change': send the alerts of the user's own images to ADDRESS, through the mail server of 'intarsia notify'. Give 'off' to remove the address.");
+          "With 'add' or 'change': send the alerts of the user's own images to ADDRESS, through the"
+              + " mail server of 'intarsia notify'. Give 'off' to remove the address.");
   private final Argument<Boolean> administrator =
       flag("--administrator", "With 'add' or 'change': make the user an administrator.");
   private final Argument<Boolean> noAdministrator =
@@ -50,8 +50,8 @@ public final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge a duplicate account into NAME. USER is the duplicate, which an OpenID Connect login"
-              + " created. After the merge, only NAME remains.");
+          "With 'change': merge a duplicate account into NAME. USER is the duplicate, which an"
+              + " OpenID Connect login created. After the merge, only NAME remains.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
@@ -77,8 +77,8 @@ public final class UserCommand extends LibraryCommand {
         "Manage the user accounts for 'intarsia serve'.",
         "Use 'intarsia access' to grant permissions to users and groups. Administrators can"
             + " manage all accounts; other users can only change their own password.",
-        "When you remove a user, their images are kept. If you later reuse the user name, the new account inherits"
-            + " those images only if you use --take-over.");
+        "When you remove a user, their images are kept. If you later reuse the user name, the new"
+            + " account inherits those images only if you use --take-over.");
     examples(
         "intarsia user add anna --group web",
         "intarsia user change anna --group web --group db",
@@ -111,11 +111,11 @@ public final class UserCommand extends LibraryCommand {
       Action chosen = action.orNull();
       if (chosen == null) {
         List<Account> all = accounts.accounts();
-        printList(all, UserCommand::json, text -> text(text, all));
+        printList(all, UserJson::of, text -> text(text, all));
       } else {
         Account changed = change(accounts, chosen, name.get());
         Account account = email.isAbsent() ? changed : find(accounts, name.get());
-        printReport(json -> json(json, account), text -> text.line(outcome(chosen, account)));
+        printReport(() -> UserJson.of(account), text -> text.line(outcome(chosen, account)));
         if (chosen == Action.add) {
           warnAboutExistingPermissions(library);
         }
@@ -205,8 +205,8 @@ public final class UserCommand extends LibraryCommand {
       throw new LibraryException(
           "'"
               + other.name()
-              + "' cannot be merged: --same-as must name an OpenID Connect account, and not the account that you are"
-              + " changing");
+              + "' cannot be merged: --same-as must name an OpenID Connect account, and not the"
+              + " account that you are changing");
     }
     return account.withSubject(other.subject());
   }
@@ -242,14 +242,24 @@ public final class UserCommand extends LibraryCommand {
         .print(text, accounts);
   }
 
-  private static void json(JsonOutput json, Account account) {
-    json.object()
-        .put("user", account.name())
-        .put("groups", List.copyOf(new TreeSet<>(account.groups())))
-        .put("administrator", account.administrator())
-        .put("disabled", account.disabled())
-        .put("subject", account.subject())
-        .put("email", account.email())
-        .endObject();
+  /// @param subject the OpenID Connect issuer and subject; null for a password-only account
+  /// @param email the address for [alerts of the user's
+  ///   images](../guides/monitoring.md#telling-the-owner)
+  record UserJson(
+      String user,
+      Set<String> groups,
+      boolean administrator,
+      boolean disabled,
+      @Nullable String subject,
+      @Nullable String email) {
+    static UserJson of(Account account) {
+      return new UserJson(
+          account.name(),
+          new TreeSet<>(account.groups()),
+          account.administrator(),
+          account.disabled(),
+          account.subject(),
+          account.email());
+    }
   }
 }

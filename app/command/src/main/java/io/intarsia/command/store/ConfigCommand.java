@@ -10,6 +10,9 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
@@ -30,8 +33,9 @@ public final class ConfigCommand extends LibraryCommand {
     super(
         program,
         "Show or change the store's settings.",
-        "Without arguments, lists each setting with its value and meaning. Changes to frame.size, pack.size and"
-            + " compression.level apply only to new data; old data is not rewritten.");
+        "Without arguments, lists each setting with its value and meaning. Changes to frame.size,"
+            + " pack.size and compression.level apply only to new data; old data is not"
+            + " rewritten.");
     examples(
         "intarsia config", "intarsia config compression.level 6", "intarsia config gc.auto 20%");
   }
@@ -68,21 +72,7 @@ public final class ConfigCommand extends LibraryCommand {
     Setting selected = setting;
     StoreSettings settings =
         selected == null || value.isAbsent() ? library.settings() : change(library, selected);
-    printResult(
-        json -> {
-          json.object();
-          for (Setting each : Setting.values()) {
-            if (selected == null || selected == each) {
-              if (each.isText()) {
-                json.put(each.key(), each.text(settings));
-              } else {
-                json.put(each.key(), each.value(settings));
-              }
-            }
-          }
-          json.endObject();
-        },
-        text -> print(text, settings));
+    printResult(() -> values(settings), text -> print(text, settings));
     return ExitStatus.DONE;
   }
 
@@ -107,5 +97,13 @@ public final class ConfigCommand extends LibraryCommand {
                 + each.meaning());
       }
     }
+  }
+
+  private Map<String, Object> values(StoreSettings settings) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    for (Setting each : setting == null ? List.of(Setting.values()) : List.of(setting)) {
+      values.put(each.key(), each.isText() ? each.text(settings) : each.value(settings));
+    }
+    return values;
   }
 }

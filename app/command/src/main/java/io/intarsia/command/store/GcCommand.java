@@ -19,11 +19,13 @@ public final class GcCommand extends LibraryCommand {
     super(
         program,
         "Free the space used by unreferenced data.",
-        "Garbage collection deletes data that no version needs any more. It keeps removed versions for 7"
-            + " days (undelete.days), unless 'remove --purge' has ended that. Check-ins and reads can continue while"
-            + " gc runs.",
-        "In a store that has a mirror, gc repacks only about twice as much data as was added since its last run,"
-            + " because the mirror has to upload it again. If the disk is short of space, gc repacks enough to end the shortage. There is no limit if gc.slack is 0, or for 'intarsia optimize'.");
+        "Garbage collection deletes data that no version needs any more. It keeps removed versions"
+            + " for 7 days (undelete.days), unless 'remove --purge' has ended that. Check-ins and"
+            + " reads can continue while gc runs.",
+        "In a store that has a mirror, gc repacks only about twice as much data as was added since"
+            + " its last run, because the mirror has to upload it again. If the disk is short of"
+            + " space, gc repacks enough to end the shortage. There is no limit if gc.slack is 0,"
+            + " or for 'intarsia optimize'.");
     examples("intarsia gc --dry-run", "intarsia gc");
   }
 
@@ -38,14 +40,7 @@ public final class GcCommand extends LibraryCommand {
             : recorded(library, "", () -> library.gc(false, program.progress()));
     MirrorBaseGuard.warn(library, program);
     program.output().reportToJob(JobResult.of(result));
-    printReport(
-        !dryRun.get(),
-        json -> {
-          json.object();
-          GcReport.json(json, result);
-          json.endObject();
-        },
-        text -> GcReport.text(text, result));
+    printReport(!dryRun.get(), () -> result, text -> GcReport.text(text, result));
     return ExitStatus.DONE;
   }
 }

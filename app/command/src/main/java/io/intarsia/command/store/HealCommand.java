@@ -15,9 +15,9 @@ public final class HealCommand extends LibraryCommand {
     super(
         program,
         "Repair damaged packs from their parity data.",
-        "This is the first step of 'intarsia repair', but it also works without the encryption key. It reads every"
-            + " pack, and needs no second copy of the store. In each pack, parity can correct one contiguous damaged"
-            + " range of up to about 3% of the pack's size.",
+        "This is the first step of 'intarsia repair', but it also works without the encryption key."
+            + " It reads every pack, and needs no second copy of the store. In each pack, parity"
+            + " can correct one contiguous damaged range of up to about 3% of the pack's size.",
         "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
             + " restore the data from other sources.");
     examples("intarsia heal", "intarsia --store /backup/store heal");
@@ -28,14 +28,7 @@ public final class HealCommand extends LibraryCommand {
     HealResult result = library.heal(program.progress());
     printReport(
         result.damaged().isEmpty() && result.healed().isEmpty(),
-        json ->
-            json.object()
-                .put("packs", result.packs())
-                .put("healed", result.healed())
-                .put("damaged", result.damaged())
-                .put("unprotected", result.unprotected())
-                .putSeconds("seconds", result.seconds())
-                .endObject(),
+        () -> result,
         text -> text(text, result));
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }

@@ -14,6 +14,8 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreExistsException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 public final class InitCommand extends LibraryCommand {
@@ -28,9 +30,9 @@ public final class InitCommand extends LibraryCommand {
   private final Argument<Boolean> encrypt =
       flag(
           "--encrypt",
-          "Encrypt the store. The key comes from --key-file or $INTARSIA_KEY_COMMAND; otherwise you are prompted for"
-              + " a passphrase. 'intarsia init' also prints a recovery key for the store. Save it, because it is"
-              + " shown only once.");
+          "Encrypt the store. The key comes from --key-file or $INTARSIA_KEY_COMMAND; otherwise you"
+              + " are prompted for a passphrase. 'intarsia init' also prints a recovery key for the"
+              + " store. Save it, because it is shown only once.");
 
   private @Nullable String recoveryKey;
 
@@ -39,8 +41,8 @@ public final class InitCommand extends LibraryCommand {
           "--frame-size",
           "SIZE",
           Sizes::parse,
-          "The amount of data that is compressed as one unit: at least the chunk size, and at most 8MiB. Default:"
-              + " 128KiB.");
+          "The amount of data that is compressed as one unit: at least the chunk size, and at most"
+              + " 8MiB. Default: 128KiB.");
   private final Argument<Integer> compressionLevel =
       option(
           "--compression-level",
@@ -53,8 +55,9 @@ public final class InitCommand extends LibraryCommand {
     super(
         program,
         "Create a new store.",
-        "'intarsia checkin' creates the default store if it does not exist. Use 'intarsia init' to choose a different"
-            + " location or chunk size, or to enable encryption. Only your user account can read the new store.");
+        "'intarsia checkin' creates the default store if it does not exist. Use 'intarsia init' to"
+            + " choose a different location or chunk size, or to enable encryption. Only your user"
+            + " account can read the new store.");
     examples(
         "intarsia init",
         "intarsia --store /srv/store init --chunk-size 32KiB",
@@ -69,8 +72,9 @@ public final class InitCommand extends LibraryCommand {
       if (!program.stores().isCluster() && location.exists() && !StoreKeys.exist(location)) {
         throw new StoreExistsException(
             location.name()
-                + " already contains an unencrypted store, which cannot be encrypted in place. Create a new store"
-                + " with 'intarsia --store NEW init --encrypt', then copy the images with 'intarsia push --all NEW'");
+                + " already contains an unencrypted store, which cannot be encrypted in place."
+                + " Create a new store with 'intarsia --store NEW init --encrypt', then copy the"
+                + " images with 'intarsia push --all NEW'");
       }
       Libraries.Encrypted created =
           Libraries.createEncrypted(location, options(), program.stores().keys().newSecret());
@@ -98,16 +102,12 @@ public final class InitCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     printReport(
         recoveryKey == null,
-        json -> {
-          json.object()
-              .put("store", program.stores().storeDirectory().toString())
-              .put("chunkSize", library.chunkSize())
-              .put("encrypted", encrypt.get());
-          if (recoveryKey != null) {
-            json.put("recoveryKey", recoveryKey);
-          }
-          json.endObject();
-        },
+        () ->
+            new InitJson(
+                program.stores().storeDirectory(),
+                library.chunkSize(),
+                encrypt.get(),
+                Optional.ofNullable(recoveryKey)),
         text -> {
           text.line("created " + program.stores().storeDirectory());
           if (recoveryKey != null) {
@@ -118,4 +118,9 @@ public final class InitCommand extends LibraryCommand {
         });
     return ExitStatus.DONE;
   }
+
+  /// @param chunkSize maximum chunk size
+  /// @param recoveryKey for an encrypted store; shown only once
+  private record InitJson(
+      Path store, long chunkSize, boolean encrypted, Optional<String> recoveryKey) {}
 }

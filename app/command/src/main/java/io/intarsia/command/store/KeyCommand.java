@@ -5,7 +5,6 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -18,8 +17,10 @@ import io.intarsia.store.crypt.ReencryptResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 public final class KeyCommand extends LibraryCommand {
   /** Processes look for a new data key every second, and then flush their live images. */
@@ -57,13 +58,14 @@ public final class KeyCommand extends LibraryCommand {
     super(
         program,
         "Manage the keys of an encrypted store.",
-        "A store can have several keys, and any one of them unlocks the store. Each key is a passphrase or a key"
-            + " file. Adding or removing a key does not rewrite any data.",
-        "Your keys unlock an internal data key, which encrypts the data. Removing a key does not change the data key."
-            + " Anyone with the removed key can still extract the data key from an old copy of the store, and use it"
-            + " to decrypt the current store. 'rotate' creates a new data key for future data. Add --reencrypt to"
-            + " also re-encrypt existing data with the new data key. Even then, the removed key still unlocks old"
-            + " copies of the store.");
+        "A store can have several keys, and any one of them unlocks the store. Each key is a"
+            + " passphrase or a key file. Adding or removing a key does not rewrite any data.",
+        "Your keys unlock an internal data key, which encrypts the data. Removing a key does not"
+            + " change the data key. Anyone with the removed key can still extract the data key"
+            + " from an old copy of the store, and use it to decrypt the current store. 'rotate'"
+            + " creates a new data key for future data. Add --reencrypt to also re-encrypt existing"
+            + " data with the new data key. Even then, the removed key still unlocks old copies of"
+            + " the store.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",
@@ -91,29 +93,20 @@ public final class KeyCommand extends LibraryCommand {
       case add ->
           print(
               "added key",
-              "id",
-              library.addKey(KeyInput.another(newKeyFile.orNull(), program.streams())));
+              library.addKey(KeyInput.another(newKeyFile.orNull(), program.streams())),
+              KeyAddJson::new);
       case remove -> {
         int keyId = id.get();
         library.removeKey(keyId);
-        yield print("removed key", "removed", keyId);
+        yield print("removed key", keyId, KeyRemoveJson::new);
       }
       case rotate -> rotate(library);
     };
   }
 
   private int list(List<KeyInfo> keys) throws IOException {
-    printList(keys, KeyCommand::json, text -> text(text, keys));
+    printList(keys, KeyJson::of, text -> text(text, keys));
     return ExitStatus.DONE;
-  }
-
-  private static void json(JsonOutput json, KeyInfo key) {
-    json.object()
-        .put("id", key.id())
-        .put("kind", key.kind())
-        .put("created", key.created().toString())
-        .put("inUse", key.isOpening())
-        .endObject();
   }
 
   private static void text(TextOutput text, List<KeyInfo> keys) throws IOException {
@@ -126,10 +119,8 @@ public final class KeyCommand extends LibraryCommand {
     text.table(rows, "llll");
   }
 
-  private int print(String message, String jsonKey, int number) throws IOException {
-    printReport(
-        json -> json.object().put(jsonKey, number).endObject(),
-        text -> text.line(message + " " + number));
+  private int print(String message, int number, IntFunction<Record> document) throws IOException {
+    printReport(() -> document.apply(number), text -> text.line(message + " " + number));
     return ExitStatus.DONE;
   }
 
@@ -150,11 +141,9 @@ public final class KeyCommand extends LibraryCommand {
         local.mirrorsBefore(result.bytes() > 0 ? Integer.MAX_VALUE : result.dataKey());
     printReport(
         result.damaged().isEmpty() && liveFailures.isEmpty() && mirrors.isEmpty(),
-        json -> {
-          json.object().put("dataKey", result.dataKey()).put("reencryptedBytes", result.bytes());
-          json.put("damaged", result.damaged()).put("liveImageFailures", liveFailures);
-          json.put("outdatedMirrors", mirrors).endObject();
-        },
+        () ->
+            new KeyRotateJson(
+                result.dataKey(), result.bytes(), result.damaged(), liveFailures, mirrors),
         text -> {
           text.line("new data will be encrypted with data key " + result.dataKey());
           if (reencrypt.get()) {
@@ -183,4 +172,29 @@ public final class KeyCommand extends LibraryCommand {
     }
     return liveFailures.isEmpty() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
+
+  /// @param kind `passphrase` for a key that is [stretched](keys.md#kinds-of-key), including a
+  ///   binary key file; otherwise `random` or `recovery`
+  /// @param inUse whether this command used it to open the store
+  record KeyJson(long id, String kind, Instant created, boolean inUse) {
+    static KeyJson of(KeyInfo key) {
+      return new KeyJson(key.id(), key.kind(), key.created(), key.isOpening());
+    }
+  }
+
+  /// @param dataKey number of the data key used for new data
+  /// @param damaged damaged store files, which remain under their old key
+  /// @param liveImageFailures live images that still use an old key, each with the reason
+  /// @param outdatedMirrors mirrors that use the old keys until their next update
+  private record KeyRotateJson(
+      long dataKey,
+      long reencryptedBytes,
+      List<String> damaged,
+      List<String> liveImageFailures,
+      List<String> outdatedMirrors) {}
+
+  private record KeyAddJson(int id) {}
+
+  /// @param removed the key's ID
+  private record KeyRemoveJson(int removed) {}
 }

@@ -11,6 +11,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.OptimizeResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -34,14 +35,16 @@ public final class OptimizeCommand extends LibraryCommand {
     super(
         program,
         "Defragment the store so that recent versions check out faster.",
-        "As versions accumulate, the chunks of the newest one become scattered among those of older ones. This"
-            + " command regroups the scattered chunks and, like 'intarsia gc', frees unreferenced data. The"
-            + " contents of the disks do not change.",
-        "If you have reduced frame.size, it also converts larger frames: those of the named versions, or else all. A"
-            + " mirror has to upload the converted data again; --dry-run shows how much.",
-        "Afterwards, checking out an older version can be slower, because Intarsia may have to read up to 30% more"
-            + " data.",
-        "Check-ins and reads can continue while the command runs. If the command is interrupted, run it again to resume.");
+        "As versions accumulate, the chunks of the newest one become scattered among those of older"
+            + " ones. This command regroups the scattered chunks and, like 'intarsia gc', frees"
+            + " unreferenced data. The contents of the disks do not change.",
+        "If you have reduced frame.size, it also converts larger frames: those of the named"
+            + " versions, or else all. A mirror has to upload the converted data again; --dry-run"
+            + " shows how much.",
+        "Afterwards, checking out an older version can be slower, because Intarsia may have to read"
+            + " up to 30% more data.",
+        "Check-ins and reads can continue while the command runs. If the command is interrupted,"
+            + " run it again to resume.");
     examples(
         "intarsia optimize --dry-run", "intarsia optimize", "intarsia optimize debian nginx@7");
   }
@@ -56,14 +59,9 @@ public final class OptimizeCommand extends LibraryCommand {
     program.output().reportToJob(JobResult.of(summary, null, text -> text(text, result)));
     printReport(
         !dryRun.get(),
-        json -> {
-          json.object()
-              .put("neededBytes", result.neededBytes())
-              .put("readBytes", result.readBytes())
-              .put("readBytesAfter", result.readBytesAfter());
-          GcReport.json(json, result.gc());
-          json.endObject();
-        },
+        () ->
+            new OptimizeJson(
+                result.neededBytes(), result.readBytes(), result.readBytesAfter(), result.gc()),
         text -> text(text, result));
     return ExitStatus.DONE;
   }
@@ -84,4 +82,10 @@ public final class OptimizeCommand extends LibraryCommand {
     double ratio = (double) bytes / Math.max(1, result.neededBytes());
     return String.format(Locale.ROOT, "%.2fx", ratio);
   }
+
+  /// @param neededBytes the uncompressed size of the data that the versions need
+  /// @param readBytes how much is read to get it
+  /// @param readBytesAfter the same after optimizing
+  private record OptimizeJson(
+      long neededBytes, long readBytes, long readBytesAfter, GcResult gcKeys) {}
 }

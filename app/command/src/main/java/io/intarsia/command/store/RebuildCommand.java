@@ -15,8 +15,8 @@ public final class RebuildCommand extends LibraryCommand {
     super(
         program,
         "Rebuild the store's chunk index or its image catalog.",
-        "The index locates stored chunks and is rebuilt from the packs. The catalog lists images and versions"
-            + " and is rebuilt from the store's log of changes.");
+        "The index locates stored chunks and is rebuilt from the packs. The catalog lists images"
+            + " and versions and is rebuilt from the store's log of changes.");
     examples("intarsia rebuild index", "intarsia rebuild catalog");
   }
 
@@ -26,7 +26,7 @@ public final class RebuildCommand extends LibraryCommand {
       case index -> library.rebuildIndex(program.progress());
       case catalog -> library.rebuildCatalog();
     }
-    printIfJson(json -> json.object().put("rebuilt", target.get().name()).endObject());
+    printIfJson(() -> new RebuildJson(target.get().name()));
     return ExitStatus.DONE;
   }
 
@@ -34,4 +34,7 @@ public final class RebuildCommand extends LibraryCommand {
     index,
     catalog
   }
+
+  /// @param rebuilt `index` or `catalog`
+  private record RebuildJson(String rebuilt) {}
 }

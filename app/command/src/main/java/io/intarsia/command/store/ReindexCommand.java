@@ -4,6 +4,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.CheckInReport.CheckinJson;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
@@ -82,9 +83,7 @@ public final class ReindexCommand extends LibraryCommand {
         files == 0
             ? "no new files to index"
             : "indexed " + files + " new files (" + Sizes.text(bytes) + ")";
-    printReport(
-        json -> json.object().put("files", files).put("bytes", bytes).endObject(),
-        out -> out.line(outcome));
+    printReport(() -> new IndexedTextJson(files, bytes), out -> out.line(outcome));
   }
 
   private int reindex(LibraryServices library) throws IOException {
@@ -99,7 +98,7 @@ public final class ReindexCommand extends LibraryCommand {
         .reportToJob(
             new JobResult("reindexed " + Counts.text(results.size(), "version", "versions"), null));
     printReport(
-        json -> json.array(results, CheckInReport::json),
+        () -> results.stream().map(each -> CheckinJson.of(each, List.of())).toList(),
         text -> {
           for (CheckInResult result : results) {
             CheckInReport.text(text, result);
@@ -144,4 +143,7 @@ public final class ReindexCommand extends LibraryCommand {
         .map(version -> new ImageReference(version.image(), version.version()))
         .toList();
   }
+
+  /// @param files distinct contents read
+  private record IndexedTextJson(long files, long bytes) {}
 }

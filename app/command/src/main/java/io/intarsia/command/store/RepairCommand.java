@@ -9,7 +9,6 @@ import io.intarsia.command.report.DamageText;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.TextOutput;
@@ -34,8 +33,8 @@ public final class RepairCommand extends LibraryCommand {
           described(
                   "--from",
                   "STORE|FILE",
-                  "Other stores (of any chunk size), mirrors or image files (in any format) that may contain"
-                      + " the lost data. They are not modified.",
+                  "Other stores (of any chunk size), mirrors or image files (in any format) that"
+                      + " may contain the lost data. They are not modified.",
                   "The repair can take much longer if any of the stores is encrypted.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
@@ -58,16 +57,21 @@ public final class RepairCommand extends LibraryCommand {
     super(
         program,
         "Find and repair damage in the store.",
-        "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
-            + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",
-        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog"
-            + " and the list of packs that gc is about to delete. Records, keys, settings, accounts, OpenStack images and other essential files are"
-            + " restored from their spare copies, and most also from a copy of the store in --from, unless that is outdated.",
-        "In a cluster, it first refills an empty database from the bucket, or rolls a restored one forward.",
-        "If a record has no copy left, the repair stops, so that you can try mirrors and other copies of the store with"
-            + " --from. It discards the record only with --accept-lost-records, which cannot be undone.",
-        "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
-            + " images, and nothing is removed or freed, until you accept the loss.",
+        "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks"
+            + " are still missing, Intarsia looks for the same data elsewhere in this store, and"
+            + " then in the sources given with --from.",
+        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index,"
+            + " the image catalog and the list of packs that gc is about to delete. Records, keys,"
+            + " settings, accounts, OpenStack images and other essential files are restored from"
+            + " their spare copies, and most also from a copy of the store in --from, unless that"
+            + " is outdated.",
+        "In a cluster, it first refills an empty database from the bucket, or rolls a restored one"
+            + " forward.",
+        "If a record has no copy left, the repair stops, so that you can try mirrors and other"
+            + " copies of the store with --from. It discards the record only with"
+            + " --accept-lost-records, which cannot be undone.",
+        "Only the change in that record is lost. The store is then on hold: only administrators can"
+            + " use the older images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");
     examples(
         "intarsia repair --from /backup/store",
@@ -97,7 +101,7 @@ public final class RepairCommand extends LibraryCommand {
     RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), notes, List.of(), 0, files);
     printReport(
         true,
-        json -> json(json, result),
+        () -> result,
         text -> {
           for (String line : notes) {
             text.line(line);
@@ -124,7 +128,8 @@ public final class RepairCommand extends LibraryCommand {
         paths.add(
             LocalPath.require(
                 source,
-                "--from needs an image file, a local or mounted store or, without a server, a mirror"));
+                "--from needs an image file, a local or mounted store or, without a server, a"
+                    + " mirror"));
       }
     }
     KeyInput fromKeys =
@@ -133,23 +138,9 @@ public final class RepairCommand extends LibraryCommand {
         LocalServices.of(library).repair(paths, mirrors, fromKeys, program.progress());
     printReport(
         result.damaged().isEmpty() && result.damagedFiles() == 0,
-        json -> json(json, result),
+        () -> result,
         text -> text(text, result));
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
-  }
-
-  private static void json(JsonOutput json, RepairResult result) {
-    json.object()
-        .put("damagedFiles", result.damagedFiles())
-        .put("lost", result.lost())
-        .put("restored", result.restored())
-        .putSeconds("seconds", result.seconds())
-        .put("reindexed", result.reindexed())
-        .put("notes", result.notes())
-        .array("damaged", result.damaged(), DamageText::json)
-        .put("damagedLeftOut", result.damagedLeftOut())
-        .put("lostFiles", result.lostFiles())
-        .endObject();
   }
 
   private static void text(TextOutput text, RepairResult result) throws IOException {
@@ -195,10 +186,12 @@ public final class RepairCommand extends LibraryCommand {
 
   private static String conclusion(RepairResult result) {
     if (!result.damaged().isEmpty()) {
-      return "the remaining damage can only be repaired from another copy; use 'intarsia repair --from STORE|FILE'"
+      return "the remaining damage can only be repaired from another copy; use 'intarsia repair"
+          + " --from STORE|FILE'"
           + (result.damaged().stream()
                   .anyMatch(damage -> result.lostFiles().contains(damage.file()))
-              ? ". If there is none, 'intarsia repair --accept-lost-records' gives up the files in service/"
+              ? ". If there is none, 'intarsia repair --accept-lost-records' gives up the files in"
+                  + " service/"
               : "");
     }
     return (result.lostFiles().isEmpty()

@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -30,11 +29,14 @@ public final class StatsCommand extends LibraryCommand {
     super(
         program,
         "Show the size of the store and what uses the space.",
-        "For each image, EXCLUSIVE is the space used only by that image. You can free about that much by removing the"
-            + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"
-            + " divided among the files and disks that contain it. The row '(other)' covers metadata, the live directory, and unused data that"
-            + " 'gc' has not yet freed. All rows add up to the size of the store.",
-        "The output also shows the space saved, compared with storing every version as a separate sparse file. The read cache, which speeds up running VMs, does not count as stored data, nor does pending data in the live directory.");
+        "For each image, EXCLUSIVE is the space used only by that image. You can free about that"
+            + " much by removing the image and its clones, and then running 'gc'. SHARED is the"
+            + " space used jointly with other images, divided among the files and disks that"
+            + " contain it. The row '(other)' covers metadata, the live directory, and unused data"
+            + " that 'gc' has not yet freed. All rows add up to the size of the store.",
+        "The output also shows the space saved, compared with storing every version as a separate"
+            + " sparse file. The read cache, which speeds up running VMs, does not count as stored"
+            + " data, nor does pending data in the live directory.");
     withoutOtherStoreWarning();
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
@@ -55,13 +57,9 @@ public final class StatsCommand extends LibraryCommand {
     long dataBytes = versions.stream().mapToLong(VersionSummary::dataBytes).sum();
     long savedBytes = Math.max(0, dataBytes - space.totalBytes());
     printResult(
-        json ->
-            put(json.object(), image, space)
-                .put("versions", versions.size())
-                .put("virtualBytes", virtualBytes)
-                .put("dataBytes", dataBytes)
-                .put("savedBytes", savedBytes)
-                .endObject(),
+        () ->
+            new FootprintJson(
+                SpaceJson.of(image, space), versions.size(), virtualBytes, dataBytes, savedBytes),
         text -> {
           text.pair(WIDTH, "image", image);
           text.pair(WIDTH, "versions", Integer.toString(versions.size()));
@@ -72,12 +70,6 @@ public final class StatsCommand extends LibraryCommand {
           text.pair(WIDTH, "saved", saving(savedBytes, dataBytes));
         });
     return ExitStatus.DONE;
-  }
-
-  private static JsonOutput put(JsonOutput json, String image, ImageSpace space) {
-    return json.put("image", image)
-        .put("exclusiveBytes", space.exclusiveBytes())
-        .put("sharedBytes", space.sharedBytes());
   }
 
   private static String saving(long savedBytes, long dataBytes) {
@@ -98,32 +90,17 @@ public final class StatsCommand extends LibraryCommand {
       program.note("cannot measure the space of each image: " + failure.getMessage());
     }
     SpaceReport measured = space;
-    printResult(json -> json(json, stats, measured), text -> text(text, stats, measured));
+    printResult(
+        () ->
+            new StatsJson(
+                stats,
+                stats.savedBytes(),
+                measured.otherBytes(stats.storedBytes()),
+                measured.images().stream()
+                    .map(each -> SpaceJson.of(each.image(), each.space()))
+                    .toList()),
+        text -> text(text, stats, measured));
     return ExitStatus.DONE;
-  }
-
-  private static void json(JsonOutput json, LibraryStats stats, SpaceReport space) {
-    json.object()
-        .put("images", stats.images())
-        .put("versions", stats.versions())
-        .put("virtualBytes", stats.virtualBytes())
-        .put("dataBytes", stats.dataBytes())
-        .put("chunks", stats.chunks())
-        .put("chunkBytes", stats.chunkBytes())
-        .put("storedBytes", stats.storedBytes())
-        .put("indexBytes", stats.indexBytes())
-        .put("readCacheBytes", stats.readCacheBytes())
-        .put("readCacheLimitBytes", stats.readCacheLimitBytes())
-        .put("directoryFiles", stats.directoryFiles())
-        .put("directoryBytes", stats.directoryBytes())
-        .put("directoryPendingBytes", stats.directoryPendingBytes())
-        .put("savedBytes", stats.savedBytes())
-        .put("otherBytes", space.otherBytes(stats.storedBytes()))
-        .array("byImage");
-    for (SpaceReport.Entry entry : space.images()) {
-      put(json.object(), entry.image(), entry.space()).endObject();
-    }
-    json.endArray().endObject();
   }
 
   private static void text(TextOutput text, LibraryStats stats, SpaceReport space)
@@ -184,5 +161,23 @@ public final class StatsCommand extends LibraryCommand {
       Sizes.text(sharedBytes),
       Sizes.text(exclusiveBytes + sharedBytes)
     };
+  }
+
+  /// @param savedBytes `dataBytes` minus the exclusive and shared bytes, or 0
+  private record FootprintJson(
+      SpaceJson spaceKeys, long versions, long virtualBytes, long dataBytes, long savedBytes) {}
+
+  /// @param savedBytes `dataBytes` minus `storedBytes`, or 0
+  /// @param otherBytes the part of `storedBytes` that is not in `byImage`
+  /// @param byImage largest first
+  private record StatsJson(
+      LibraryStats totalKeys, long savedBytes, long otherBytes, List<SpaceJson> byImage) {}
+
+  /// @param exclusiveBytes see [What takes the space](../guides/usage.md#what-takes-the-space)
+  /// @param sharedBytes see [What takes the space](../guides/usage.md#what-takes-the-space)
+  record SpaceJson(String image, long exclusiveBytes, long sharedBytes) {
+    static SpaceJson of(String image, ImageSpace space) {
+      return new SpaceJson(image, space.exclusiveBytes(), space.sharedBytes());
+    }
   }
 }

@@ -78,7 +78,7 @@ public final class VerifyCommand extends LibraryCommand {
     program.output().reportToJob(JobResult.of(result));
     printReport(
         result.damaged().isEmpty() && result.unprotected() == 0,
-        json -> VerifyReport.json(json, result),
+        () -> result,
         text -> {
           if (verified != null) {
             text.line("version " + verified.image() + "@" + verified.version());

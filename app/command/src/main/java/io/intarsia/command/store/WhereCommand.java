@@ -8,6 +8,7 @@ import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia where}: prints the location of the store without opening it. */
 public final class WhereCommand extends Subcommand {
@@ -18,13 +19,15 @@ public final class WhereCommand extends Subcommand {
     super(
         program,
         "Print the location of the store that commands use.",
-        "The location is taken from the first of these that applies: (1) the --store option, (2) $INTARSIA_STORE, (3)"
-            + " your configuration file, ~/.config/intarsia/config.toml, (4) an existing store in ~/.intarsia, (5)"
-            + " the system-wide configuration file, /etc/intarsia/config.toml. If none applies, the first check-in"
-            + " creates ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"",
-        "Commands that write warn you if the system-wide file, the service or the nightly job names another store,"
-            + " unless you pass --store. To switch to the service's store, copy your images with 'sudo intarsia push"
-            + " --all unix:/run/intarsia/socket', and name that store in your configuration file.");
+        "The location is taken from the first of these that applies: (1) the --store option, (2)"
+            + " $INTARSIA_STORE, (3) your configuration file, ~/.config/intarsia/config.toml, (4)"
+            + " an existing store in ~/.intarsia, (5) the system-wide configuration file,"
+            + " /etc/intarsia/config.toml. If none applies, the first check-in creates ~/.intarsia."
+            + " A configuration file contains one line, such as: store = \"/srv/images\"",
+        "Commands that write warn you if the system-wide file, the service or the nightly job names"
+            + " another store, unless you pass --store. To switch to the service's store, copy your"
+            + " images with 'sudo intarsia push --all unix:/run/intarsia/socket', and name that"
+            + " store in your configuration file.");
     examples("intarsia where", "intarsia where --host");
   }
 
@@ -39,7 +42,7 @@ public final class WhereCommand extends Subcommand {
             ? null
             : host.get() ? StoreAccess.locationText(store.location()) : program.stores().name();
     String source = store == null ? null : store.source();
-    printIfJson(json -> json.object().put("store", location).put("source", source).endObject());
+    printIfJson(() -> new LocationJson(location, source));
     if (!program.json() && location != null) {
       try (TextOutput text = new TextOutput(program.streams().out(), false)) {
         text.line(location);
@@ -50,4 +53,8 @@ public final class WhereCommand extends Subcommand {
     }
     return ExitStatus.DONE;
   }
+
+  /// @param store null if, with `--host`, no store is configured
+  /// @param source `--store`, `$INTARSIA_STORE` or a configuration file; null for `~/.intarsia`
+  private record LocationJson(@Nullable String store, @Nullable String source) {}
 }

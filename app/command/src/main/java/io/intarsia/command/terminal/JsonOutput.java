@@ -3,11 +3,15 @@ package io.intarsia.command.terminal;
 import io.intarsia.catalog.Gap;
 import io.intarsia.library.reference.NameBytes;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +29,11 @@ public final class JsonOutput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final String WARNINGS = "warnings";
 
+  /** The keys that end a document. A record's components of these names are not printed there. */
+  public static final List<String> TRAILING_KEYS = List.of("warnings", "gaps");
+
   private final OutputStream out;
+  private final JsonValues values;
   private final JsonGenerator generator;
   private final Supplier<List<String>> warnings;
   private final Supplier<List<Gap>> gaps;
@@ -53,6 +61,54 @@ public final class JsonOutput implements AutoCloseable {
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .build()
             .createGenerator(ObjectWriteContext.empty(), this.out);
+    this.values = new JsonValues(generator);
+  }
+
+  /** JSON text that becomes part of a document as it is. */
+  public record Verbatim(String text) {}
+
+  /** Returns a document, with its line feed. */
+  public static String line(Object document) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonOutput json = new JsonOutput(bytes)) {
+      json.print(document);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Prints a whole document: a record, a list, null, or the map of the store's settings. */
+  public void print(@Nullable Object document) throws IOException {
+    try {
+      if (document instanceof Record record) {
+        printObject(JsonKeys.of(record));
+      } else if (document instanceof Map<?, ?> map) {
+        printObject(map.entrySet());
+      } else {
+        values.write(document);
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void printObject(Collection<? extends Map.Entry<?, ? extends @Nullable Object>> members) {
+    generator.writeStartObject();
+    for (var member : members) {
+      if (!TRAILING_KEYS.contains(String.valueOf(member.getKey()))) {
+        values.write(member);
+      }
+    }
+    started = true;
+    endObject();
+  }
+
+  /** Adds a key to the open object. */
+  public JsonOutput putRecord(String key, @Nullable Object value) {
+    generator.writeName(key);
+    values.write(value);
+    return this;
   }
 
   public JsonOutput object() {
@@ -219,7 +275,7 @@ public final class JsonOutput implements AutoCloseable {
   /** Ends the line and flushes, if anything was written. */
   @Override
   public void close() throws IOException {
-    if (!started) {
+    if (!started && !values.hasValue()) {
       return;
     }
     generator.flush();

@@ -1,13 +1,11 @@
 package io.intarsia.command.terminal;
 
 import io.intarsia.library.progress.Progress;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +22,11 @@ public final class ProgressJson implements Progress {
   private long totalBytes;
 
   private record Printed(String step, long nanos) {}
+
+  private record Step(
+      String type, @Nullable String vm, String step, long doneBytes, @Nullable Long totalBytes) {}
+
+  private record Message(String type, String message, Optional<Boolean> summary) {}
 
   public ProgressJson(PrintStream log) {
     this(log, System::nanoTime);
@@ -77,12 +80,12 @@ public final class ProgressJson implements Progress {
   private void progress(@Nullable String vm, String step, long doneBytes, long totalBytes) {
     lastByVm.put(vm == null ? "" : vm, new Printed(step, nanoTime.getAsLong()));
     print(
-        "progress",
-        json ->
-            json.put("vm", vm)
-                .put("step", MessageLine.safe(step))
-                .put("doneBytes", totalBytes < 0 ? doneBytes : Math.min(doneBytes, totalBytes))
-                .putOptional("totalBytes", totalBytes < 0 ? null : totalBytes));
+        new Step(
+            "progress",
+            vm,
+            MessageLine.safe(step),
+            totalBytes < 0 ? doneBytes : Math.min(doneBytes, totalBytes),
+            totalBytes < 0 ? null : totalBytes));
   }
 
   @Override
@@ -101,23 +104,16 @@ public final class ProgressJson implements Progress {
 
   /** Prints an error that only repeats the failures in earlier warnings. */
   public void errorSummary(String text) {
-    print("error", json -> json.put("message", MessageLine.safe(text)).put("summary", true));
+    print(new Message("error", MessageLine.safe(text), Optional.of(true)));
   }
 
   private void message(String type, String text) {
-    print(type, json -> json.put("message", MessageLine.safe(text)));
+    print(new Message(type, MessageLine.safe(text), Optional.empty()));
   }
 
   /** A single write, so that the output of other threads cannot split the line. */
-  private void print(String type, Consumer<JsonOutput> keys) {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    try (JsonOutput json = new JsonOutput(line)) {
-      keys.accept(json.object().put("type", type));
-      json.endObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    log.writeBytes(line.toByteArray());
+  private void print(Record line) {
+    log.writeBytes(JsonOutput.line(line).getBytes(StandardCharsets.UTF_8));
     log.flush();
   }
 }

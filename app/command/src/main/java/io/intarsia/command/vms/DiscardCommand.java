@@ -21,13 +21,15 @@ public final class DiscardCommand extends LibraryCommand {
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Discard a live image although a client may reconnect to it, or although its host is gone and may have changes, which are then kept under another name.");
+          "Discard a live image although a client may reconnect to it, or although its host is gone"
+              + " and may have changes, which are then kept under another name.");
 
   public DiscardCommand(Intarsia program) {
     super(
         program,
         "Delete a live image and its uncommitted changes.",
-        "This includes the changes that a node has committed automatically. Versions committed from it are kept.");
+        "This includes the changes that a node has committed automatically. Versions committed from"
+            + " it are kept.");
     examples("intarsia discard vm1");
   }
 
@@ -52,7 +54,9 @@ public final class DiscardCommand extends LibraryCommand {
         program.hint(
             "its base is still protected; if nothing else needs it, run 'intarsia unprotect %s' in the mirrored store"
                 .formatted(version)));
-    printIfJson(json -> json.object().put("live", live.get()).endObject());
+    printIfJson(() -> new DiscardJson(live.get()));
     return ExitStatus.DONE;
   }
+
+  private record DiscardJson(String live) {}
 }

@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.MirrorBaseGuard;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -16,6 +15,7 @@ import io.intarsia.live.LiveService;
 import io.intarsia.live.LiveVm;
 import io.intarsia.live.LiveWrites;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +26,9 @@ public final class LiveCommand extends LibraryCommand {
     super(
         program,
         "List live images.",
-        "Shows each live image's size, the version that backs it, the amount of data written to it, and its"
-            + " state. For a VM, it also shows the memory, ports and shared directories of its last boot, which"
-            + " 'start' uses again. Use 'clone' to create a live image.");
+        "Shows each live image's size, the version that backs it, the amount of data written to it,"
+            + " and its state. For a VM, it also shows the memory, ports and shared directories of"
+            + " its last boot, which 'start' uses again. Use 'clone' to create a live image.");
     withoutOtherStoreWarning();
     examples("intarsia live", "intarsia --json live");
   }
@@ -40,7 +40,7 @@ public final class LiveCommand extends LibraryCommand {
       images = live.list();
     }
     MirrorBaseGuard.warn(library, program);
-    printList(images, LiveCommand::json, text -> text(text, images));
+    printList(images, LiveJson::of, text -> text(text, images));
     return ExitStatus.DONE;
   }
 
@@ -118,38 +118,78 @@ public final class LiveCommand extends LibraryCommand {
         : new LiveVm(image.running() ? "running" : LiveVm.STOPPED, 0, List.of(), List.of());
   }
 
-  public static void json(JsonOutput json, LiveImage image) {
-    keys(json.object(), image).endObject();
-  }
-
-  /** Adds its keys to an open object. */
-  public static JsonOutput keys(JsonOutput json, LiveImage image) {
-    LiveVm vm = vm(image);
-    LiveWrites writes = image.writes();
-    LiveDurability durability = image.durability();
-    return json.put("live", image.name())
-        .put("base", image.base())
-        .put("virtualBytes", image.virtualBytes())
-        .putOptional("writtenBytes", image.knownBytes())
-        .putOptional("writtenAgeSeconds", writes == null ? null : writes.ageSeconds())
-        .putOptional("reportAgeSeconds", writes == null ? null : writes.reportAgeSeconds())
-        .put(
-            "committedAt",
-            image.committedAt() == null
-                ? null
-                : image.committedAt().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("durability", durability == null ? null : durability.kind())
-        .putOptional("journalBytes", image.journalBytes())
-        .putOptional("flushWaitSeconds", durability == null ? null : durability.flushWaitSeconds())
-        .put("orphaned", image.isOrphaned())
-        .put("usedBy", image.usedBy())
-        .put("host", image.host())
-        .put("otherDisks", image.otherDisks())
-        .put("gone", image.gone())
-        .put("running", image.running())
-        .put("state", vm.state())
-        .putOptional("memoryBytes", vm.memoryBytes() == 0 ? null : vm.memoryBytes())
-        .put("ports", vm.ports())
-        .put("mounts", vm.mounts());
+  /// @param base the backing version, `NAME@V`; null if it started empty and has never been
+  ///   committed as a version
+  /// @param writtenBytes disk space used by uncommitted writes; null if they are on another host
+  ///   and unknown
+  /// @param writtenAgeSeconds in a cluster, the age of the oldest of them; null if there are none
+  ///   or it is unknown
+  /// @param reportAgeSeconds the time since another host reported them
+  /// @param committedAt the time of its last [automatic
+  ///   commit](../guides/nodes.md#automatic-commits); null if it has none since its backing version
+  /// @param durability in a cluster, [where its flushed writes are](nodes.md#durability):
+  ///   `cluster`, `local` or `pending`
+  /// @param journalBytes the size of its journal; null if it has none
+  /// @param flushWaitSeconds in a cluster, the longest wait of a flush for the journal in the last
+  ///   five minutes
+  /// @param orphaned whether its uncommitted writes have [lost their live
+  ///   image](nodes.md#discarding-from-another-host)
+  /// @param usedBy the process that has it open, or a client that may reconnect
+  /// @param host the host that holds its overlay; null unless the store is shared between hosts
+  /// @param otherDisks in a cluster, the live images that [belong to the same
+  ///   VM](../guides/nodes.md#vms-with-several-disks)
+  /// @param gone whether that host is [gone](nodes.md#node-states)
+  /// @param running whether [`run`](../guides/run.md) has a VM running on it on this host
+  /// @param state of that VM: `booting`, `running`, `paused`, `stopping` or `stopped`
+  /// @param memoryBytes of its last boot; null if no options are saved
+  /// @param ports forwarded in its last boot, each as `HOST_PORT:GUEST_PORT`
+  /// @param mounts shared in its last boot, each as `HOST:GUEST:ro` or `HOST:GUEST:rw`
+  public record LiveJson(
+      String live,
+      @Nullable String base,
+      long virtualBytes,
+      @Nullable Long writtenBytes,
+      @Nullable Long writtenAgeSeconds,
+      @Nullable Long reportAgeSeconds,
+      @Nullable Instant committedAt,
+      @Nullable String durability,
+      @Nullable Long journalBytes,
+      @Nullable Long flushWaitSeconds,
+      boolean orphaned,
+      @Nullable String usedBy,
+      @Nullable String host,
+      List<String> otherDisks,
+      boolean gone,
+      boolean running,
+      String state,
+      @Nullable Long memoryBytes,
+      List<String> ports,
+      List<String> mounts) {
+    public static LiveJson of(LiveImage image) {
+      LiveVm vm = vm(image);
+      LiveWrites writes = image.writes();
+      LiveDurability durability = image.durability();
+      return new LiveJson(
+          image.name(),
+          image.base(),
+          image.virtualBytes(),
+          image.knownBytes(),
+          writes == null ? null : writes.ageSeconds(),
+          writes == null ? null : writes.reportAgeSeconds(),
+          image.committedAt() == null ? null : image.committedAt().truncatedTo(ChronoUnit.SECONDS),
+          durability == null ? null : durability.kind(),
+          image.journalBytes(),
+          durability == null ? null : durability.flushWaitSeconds(),
+          image.isOrphaned(),
+          image.usedBy(),
+          image.host(),
+          image.otherDisks(),
+          image.gone(),
+          image.running(),
+          vm.state(),
+          vm.memoryBytes() == 0 ? null : vm.memoryBytes(),
+          vm.ports(),
+          vm.mounts());
+    }
   }
 }

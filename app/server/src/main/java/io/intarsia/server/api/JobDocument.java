@@ -1,13 +1,13 @@
 package io.intarsia.server.api;
 
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.server.job.Job;
-import io.intarsia.server.job.JobLine;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -26,55 +26,12 @@ final class JobDocument {
    * @param result its JSON document, or null
    */
   static String of(Job job, @Nullable String result) {
-    return text(json -> write(json, job, result));
+    return JsonOutput.line(JobJson.of(job, result));
   }
 
   /** Several jobs, without their results. */
   static String of(List<Job> jobs) {
-    return text(json -> {
-      json.writeStartArray();
-      jobs.forEach(job -> write(json, job, null));
-      json.writeEndArray();
-    });
-  }
-
-  private static void write(JsonGenerator json, Job job, @Nullable String result) {
-    json.writeStartObject();
-    json.writeStringProperty("id", job.id());
-    json.writeStringProperty("kind", job.kind());
-    json.writeStringProperty("object", job.object().isEmpty() ? null : job.object());
-    json.writeStringProperty("owner", job.owner());
-    json.writeStringProperty("state", job.state().name().toLowerCase(Locale.ROOT));
-    json.writeStringProperty("created", job.created().toString());
-    json.writeStringProperty("started", Objects.toString(job.started(), null));
-    json.writeStringProperty("finished", Objects.toString(job.finished(), null));
-    json.writeStringProperty("step", job.step());
-    json.writeNumberProperty("doneBytes", job.doneBytes());
-    if (job.totalBytes() < 0) {
-      json.writeNullProperty("totalBytes");
-    } else {
-      json.writeNumberProperty("totalBytes", job.totalBytes());
-    }
-    json.writeStringProperty("error", job.error() == null ? null : job.error().message());
-    if (result != null) {
-      json.writeName("result");
-      json.writeRawValue(result.strip());
-    }
-    json.writeEndObject();
-  }
-
-  static String ofLines(List<JobLine> lines) {
-    return text(json -> {
-      json.writeStartArray();
-      for (JobLine line : lines) {
-        json.writeStartObject();
-        json.writeNumberProperty("number", line.number());
-        json.writeStringProperty("time", line.time().toString());
-        json.writeStringProperty("text", line.text());
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-    });
+    return JsonOutput.line(jobs.stream().map(job -> JobJson.of(job, null)).toList());
   }
 
   static String text(Consumer<JsonGenerator> document) {
@@ -88,7 +45,46 @@ final class JobDocument {
   static void send(ApiRequest request, int status, String document) throws IOException {
     request.answer().type("application/json");
     request.answer().status(status);
-    request.answer().write((document + "\n").getBytes(StandardCharsets.UTF_8));
+    request.answer().write(document.getBytes(StandardCharsets.UTF_8));
     request.answer().flush();
+  }
+
+  /// @param kind the command, such as `gc`
+  /// @param object the image it applies to; null for the whole store
+  /// @param state `created` (queued), `started` or `finished`
+  /// @param step the current step; human-readable
+  /// @param doneBytes progress of that step
+  /// @param totalBytes its size, if known
+  /// @param result the command's document; omitted in job lists
+  record JobJson(
+      String id,
+      String kind,
+      @Nullable String object,
+      String owner,
+      Job.State state,
+      Instant created,
+      @Nullable Instant started,
+      @Nullable Instant finished,
+      @Nullable String step,
+      long doneBytes,
+      @Nullable Long totalBytes,
+      @Nullable String error,
+      Optional<JsonOutput.Verbatim> result) {
+    static JobJson of(Job job, @Nullable String result) {
+      return new JobJson(
+          job.id(),
+          job.kind(),
+          job.object().isEmpty() ? null : job.object(),
+          job.owner(),
+          job.state(),
+          job.created(),
+          job.started(),
+          job.finished(),
+          job.step(),
+          job.doneBytes(),
+          job.totalBytes() < 0 ? null : job.totalBytes(),
+          job.error() == null ? null : job.error().message(),
+          Optional.ofNullable(result).map(text -> new JsonOutput.Verbatim(text.strip())));
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.server.api;
 
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class JobEndpoints {
           (jobs, user, request) -> {
             String from = request.query("from");
             long first = from == null ? 0 : ApiRequest.number(from, "from");
-            return JobDocument.ofLines(jobs.lines(user, request.part("job"), first));
+            return JsonOutput.line(jobs.lines(user, request.part("job"), first));
           });
 
   static final Endpoint CANCEL =

@@ -19,7 +19,8 @@ record OpenApi(JsonGenerator json) {
   static final Endpoint ENDPOINT =
       Endpoint.of(
           Description.of("Describes this API in OpenAPI 3.1 format.", null),
-          request -> request.enter(false, (_, _) -> JobDocument.send(request, 200, document())));
+          request ->
+              request.enter(false, (_, _) -> JobDocument.send(request, 200, document() + "\n")));
 
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
   private static final String ERROR = "answer.error";
@@ -68,7 +69,7 @@ record OpenApi(JsonGenerator json) {
     return "/api/" + String.join("/", route.path().parts()).replace("...}", "}");
   }
 
-  /** Generated from docs/reference/json.md by SchemasTest. */
+  /** SchemasTest generates them from the records that are printed. */
   private static String schemas() throws IOException {
     try (InputStream in = OpenApi.class.getResourceAsStream("schemas.json")) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package io.intarsia.server.publish;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.publish.LocalPublications;
@@ -31,6 +32,8 @@ record Download(
     @Nullable Principal user,
     LocalServices library,
     ModificationTimes times) {
+  static final String JSON = "application/json";
+
   static NotFoundException missing() {
     return new NotFoundException("the image or file does not exist or is not published");
   }
@@ -93,5 +96,9 @@ record Download(
   void send(String text, String type, @Nullable Instant modified) throws IOException {
     Validators validators = new Validators(HexFormat.of().formatHex(Secrets.hash(text)), modified);
     send(new MemorySource(type, text.getBytes(StandardCharsets.UTF_8)), validators, type, null);
+  }
+
+  void sendJson(Record document) throws IOException {
+    send(JsonOutput.line(document), JSON);
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.server.publish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.RepositoryName;
@@ -32,12 +33,12 @@ final class RegistrySite implements Site {
     if (path.equals("token")) {
       String token = login == null || download.isAnonymous() ? "anonymous" : token(login);
       download.response().getHeaders().put("Cache-Control", "no-store");
-      download.send(JsonBody.of(json -> json.put("token", token)), JsonBody.TYPE);
+      download.sendJson(new Token(token));
     } else if (login == null) { // even if published: clients log in only after a challenge
       throw new UnknownUserException(
           "a token is required; request one from /v2/token (no login is needed)");
     } else if (path.isEmpty()) {
-      download.send("{}", JsonBody.TYPE);
+      download.send("{}", Download.JSON);
     } else if (path.equals("_catalog")) {
       sendCatalog(download);
     } else {
@@ -51,7 +52,7 @@ final class RegistrySite implements Site {
     }
     var names = download.publications().names(download.user()).stream().map(RepositoryName::of);
     List<String> page = Repository.page(download, "/v2/_catalog", names);
-    download.send(JsonBody.of(json -> json.put("repositories", page)), JsonBody.TYPE);
+    download.sendJson(new Catalog(page));
   }
 
   private void route(Download download, Matcher route) throws IOException {
@@ -82,7 +83,7 @@ final class RegistrySite implements Site {
   public void fail(Response response, Failure failure) throws IOException {
     boolean isWrite = !RequestMethod.of(response.getRequest()).equals("GET");
     response.setStatus(isWrite ? 405 : failure.kind().status());
-    var headers = response.getHeaders().put("Content-Type", JsonBody.TYPE).put(API, "registry/2.0");
+    var headers = response.getHeaders().put("Content-Type", Download.JSON).put(API, "registry/2.0");
     String realm = "realm=\"" + ServerUrl.of(response.getRequest(), "/v2/token") + '"';
     switch (response.getStatus()) {
       case 401 -> headers.put("WWW-Authenticate", "Bearer " + realm + ",service=\"intarsia\"");
@@ -91,11 +92,7 @@ final class RegistrySite implements Site {
       default -> {}
     }
     String message = isWrite ? "this registry is read-only" : failure.message();
-    String body =
-        JsonBody.of(json -> {
-          json.array("errors").object().put("code", code(response)).put("message", message);
-          json.endObject().endArray();
-        });
+    String body = JsonOutput.line(new Problems(List.of(new Problem(code(response), message))));
     Content.Sink.write(response, true, UTF_8.encode(body));
   }
 
@@ -112,4 +109,12 @@ final class RegistrySite implements Site {
       default -> "UNKNOWN";
     };
   }
+
+  private record Token(String token) {}
+
+  private record Catalog(List<String> repositories) {}
+
+  private record Problems(List<Problem> errors) {}
+
+  private record Problem(String code, String message) {}
 }

@@ -87,7 +87,7 @@ record Repository(Download download, ReadableImage image, Architectures architec
     Stream<String> latest = Stream.ofNullable(image.defaultVersion()).map(_ -> "latest");
     Stream<String> all = Stream.concat(image.versions().stream().map(String::valueOf), latest);
     List<String> page = page(download, "/v2/" + name + "/tags/list", all);
-    download.send(JsonBody.of(json -> json.put("name", name).put("tags", page)), JsonBody.TYPE);
+    download.sendJson(new Tags(name, page));
   }
 
   /** Selects the names that the query asks for, and links to the next page. */
@@ -107,4 +107,6 @@ record Repository(Download download, ReadableImage image, Architectures architec
     }
     return page;
   }
+
+  private record Tags(String name, List<String> tags) {}
 }

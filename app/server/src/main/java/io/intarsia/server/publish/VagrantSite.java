@@ -3,7 +3,7 @@ package io.intarsia.server.publish;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.command.report.BoxVersions;
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.JsonKey;
 import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.publish.ReadableImage;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,8 @@ final class VagrantSite implements Site {
     } else if (file == null) {
       // Vagrant insists that the catalog has the name that the Vagrantfile uses.
       String wanted = Objects.requireNonNullElse(download.query("name"), name);
-      download.send(catalog(wanted, offered(entries)), JsonBody.TYPE);
+      download.sendJson(
+          new Catalog(wanted, offered(entries).stream().map(VagrantSite::release).toList()));
     } else {
       sendBox(download, image, entries, file);
     }
@@ -109,20 +111,31 @@ final class VagrantSite implements Site {
     }
   }
 
-  private static String catalog(String name, List<Entry> all) throws IOException {
-    return JsonBody.of(json -> json.put("name", name).array("versions", all, VagrantSite::write));
-  }
+  private record Catalog(String name, List<Release> versions) {}
 
-  private static void write(JsonOutput json, Entry entry) {
-    json.object().put("version", entry.version).array("providers");
-    json.object().put("name", entry.box.provider()).put("url", entry.url);
-    if (entry.checksum != null) {
-      json.put("checksum_type", "sha256").put("checksum", entry.checksum.sha256());
-    }
-    if (entry.box.architecture()
-        != null) { // without both keys, Vagrant accepts the box on any host
-      json.put("architecture", entry.box.architecture()).put("default_architecture", true);
-    }
-    json.endObject().endArray().endObject();
+  private record Release(String version, List<Provider> providers) {}
+
+  /** Without both keys of an architecture, Vagrant accepts the box on any host. */
+  private record Provider(
+      String name,
+      String url,
+      @JsonKey("checksum_type") Optional<String> checksumType,
+      Optional<String> checksum,
+      Optional<String> architecture,
+      @JsonKey("default_architecture") Optional<Boolean> isDefault) {}
+
+  private static Release release(Entry entry) {
+    Optional<String> checksum = Optional.ofNullable(entry.checksum).map(each -> each.sha256());
+    Optional<String> architecture = Optional.ofNullable(entry.box.architecture());
+    return new Release(
+        entry.version,
+        List.of(
+            new Provider(
+                entry.box.provider(),
+                entry.url,
+                checksum.map(_ -> "sha256"),
+                checksum,
+                architecture,
+                architecture.map(_ -> true))));
   }
 }

@@ -9,15 +9,14 @@ import java.util.List;
  * @param filledBytes the size of the cached contents
  * @param fetchedBytes the part of them that had to be fetched
  * @param images the default versions that the user may read, sorted by name
- * @param seconds elapsed time
  * @param warnings messages for the user
  */
 public record CacheResult(
     long sizeBytes,
     long filledBytes,
     long fetchedBytes,
-    List<NearShare> images,
     double seconds,
+    List<NearShare> images,
     List<String> warnings) {
   public CacheResult {
     images = List.copyOf(images);

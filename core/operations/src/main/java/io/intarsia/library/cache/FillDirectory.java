@@ -70,8 +70,8 @@ public final class FillDirectory {
           sizeBytes,
           ranked.bytes(),
           fetchedBytes,
-          near(),
           (System.nanoTime() - startNanos) / 1e9,
+          near(),
           isEncrypted && !hasKeys && ranked.bytes() > 0
               ? List.of(
                   "the store is encrypted, but the cache in '"

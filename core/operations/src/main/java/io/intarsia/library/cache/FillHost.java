@@ -133,8 +133,8 @@ public final class FillHost {
           sizeBytes,
           filling.filledBytes(),
           filling.fetchedBytes(),
-          shares,
           (System.nanoTime() - startNanos) / 1e9,
+          shares,
           warnings);
     }
   }

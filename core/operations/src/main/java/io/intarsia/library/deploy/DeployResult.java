@@ -3,19 +3,17 @@ package io.intarsia.library.deploy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a deployment.
- *
- * @param version the deployed version, as {@code NAME@V}
- * @param virtualBytes the size of the disk
- * @param writtenBytes bytes written from the store or from cached contents
- * @param copiedBytes bytes cloned or copied from a disk in the cache
- * @param cachedBytes bytes of the disk that came from cached contents
- * @param source what the deployment started from
- * @param from the version of the starting disk as {@code NAME@V}, or null if it has no name
- * @param seconds elapsed time
- * @param warnings what a raw disk cannot record, such as the sector size
- */
+/// The result of a deployment.
+///
+/// @param version the deployed version, as `NAME@V`
+/// @param virtualBytes the size of the disk
+/// @param writtenBytes changed bytes written from the store or the prefilled cache
+/// @param copiedBytes bytes cloned or copied from a disk in `--cache`
+/// @param cachedBytes bytes taken from the prefilled contents of `--cache`
+/// @param source the starting point: `note` (the version named in the sidecar file), `file` (the
+///   existing file, which was read), `cache` or `store`
+/// @param from `NAME@V` of the starting point, if known
+/// @param warnings what a raw disk cannot record, such as the sector size
 public record DeployResult(
     String version,
     long virtualBytes,

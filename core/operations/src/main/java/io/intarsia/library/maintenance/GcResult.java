@@ -1,19 +1,18 @@
 package io.intarsia.library.maintenance;
 
-/**
- * The result of a garbage collection or its dry run.
- *
- * @param freedBytes disk space freed
- * @param waitingBytes bytes pending deletion, which a later run frees once the processes that may
- *     use them have exited
- * @param blockedBytes bytes in packs that could not be rewritten or deleted because the disk is
- *     full
- * @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
- * @param keptBytes deleted bytes that a cluster retains for a time, so that its backups remain
- *     usable
- * @param deferredBytes garbage that was left to limit the uploads to a mirror or a bucket; {@code
- *     optimize} frees it
- */
+/// The result of a garbage collection or its dry run.
+///
+/// @param freedBytes disk space freed or, with `--dry-run`, that would be freed; may be negative
+///   while rewritten packs await deletion
+/// @param waitingBytes space to be freed once the processes that may be using it have finished
+/// @param blockedBytes size of packs that could not be rewritten or deleted because the disk is
+///   full
+/// @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
+/// @param keptBytes deleted files that a cluster retains in its bucket for
+///   [backups](../guides/backup-store.md#a-cluster)
+/// @param deferredBytes garbage that was left to [limit uploads to a
+///   mirror](../guides/gc.md#stores-with-a-mirror), or [a cluster's
+///   bucket](cluster-space.md#the-budget-of-gc)
 public record GcResult(
     long freedBytes,
     long waitingBytes,

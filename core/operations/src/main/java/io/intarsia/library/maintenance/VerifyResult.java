@@ -6,21 +6,19 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a verification.
- *
- * @param checkedChunks the number of chunks and objects whose fingerprints were computed
- * @param checkedBytes bytes read from all files
- * @param dataBytes the stored size of all frames
- * @param readBytes the part of {@code dataBytes} that was read
- * @param skippedBytes the part that an interrupted verification had already found intact
- * @param damaged empty if the store is intact
- * @param damagedLeftOut the number of damaged items not listed in {@code damaged}
- * @param healable damaged packs that {@code repair} and {@code heal} can repair from parity
- * @param unprotected intact packs that could not be repaired from parity if they were damaged
- * @param orphanedObjects objects in a cluster's bucket that the store does not use
- * @param orphanedBytes their total size
- */
+/// The result of a verification.
+///
+/// @param checkedChunks chunks and objects whose fingerprints were checked
+/// @param checkedBytes bytes read from all files
+/// @param dataBytes total size of the packed data
+/// @param readBytes how much of that was read
+/// @param skippedBytes how much was skipped by `--resume` as already verified
+/// @param damaged up to 200,000 lost chunks and objects, and 100,000 store files
+/// @param damagedLeftOut entries omitted beyond those limits
+/// @param healable damaged packs that can be repaired from parity
+/// @param unprotected intact packs without usable parity
+/// @param orphanedObjects objects in a cluster's bucket that the store does not use
+/// @param orphanedBytes their size
 public record VerifyResult(
     long checkedChunks,
     long checkedBytes,
@@ -94,18 +92,18 @@ public record VerifyResult(
     }
   }
 
-  /**
-   * One damaged item.
-   *
-   * @param file the path relative to the store; "packs" for data that is missing from all packs
-   * @param what a description of the damage
-   * @param kind the kind of item
-   * @param pack the id of its pack, as 24 hexadecimal digits, or null
-   * @param fingerprint the hexadecimal fingerprint of a lost chunk or object, otherwise null
-   * @param versions the versions that cannot be read in full as a result, as {@code NAME@V}
-   * @param touches the affected locations in those versions
-   * @param touchesLeftOut the number of affected locations not listed
-   */
+  /// One damaged item.
+  ///
+  /// @param file the store file; `"packs"` for data that is in no pack
+  /// @param what human-readable
+  /// @param kind for lost data, `chunk` or `object` (a tree, block map or manifest). If no version
+  ///   is affected, or a copy covers the damage, it is the file's type: `pack` (also for a copy of
+  ///   manifests), `index`, `record`, `catalog`, `keys`, `header`, `settings` or `condemned`
+  /// @param pack the id of its pack, as 24 hexadecimal digits
+  /// @param fingerprint of the lost chunk or object
+  /// @param versions each `NAME@V` that cannot be read in full as a result
+  /// @param touches affected locations; up to 500,000 in the whole document
+  /// @param touchesLeftOut locations omitted beyond that limit
   public record Damage(
       String file,
       String what,
@@ -121,13 +119,11 @@ public record VerifyResult(
     }
   }
 
-  /**
-   * A location in a version that cannot be read.
-   *
-   * @param partition the partition name as used in paths; null outside partitions
-   * @param path the raw path of the file; null if the location is not in a file
-   * @param offset the byte offset on the disk if the location is not in a file; null if unknown
-   */
+  /// A location in a version that cannot be read.
+  ///
+  /// @param partition the partition name as used in paths; null outside partitions
+  /// @param path the affected file; null for data outside files
+  /// @param offset disk offset, for data outside files
   public record Touch(
       String image,
       int version,

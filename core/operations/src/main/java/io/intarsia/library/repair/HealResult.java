@@ -2,15 +2,12 @@ package io.intarsia.library.repair;
 
 import java.util.List;
 
-/**
- * The result of repairing a store's packs from parity.
- *
- * @param packs the total number of packs
- * @param healed files that were damaged and are fully repaired
- * @param damaged files with too much damage for a full repair; they were repaired as far as
- *     possible
- * @param unprotected packs without parity data, whose integrity is unknown
- */
+/// The result of repairing a store's packs from parity.
+///
+/// @param packs the total number of packs
+/// @param healed files repaired from parity
+/// @param damaged files too badly damaged to repair
+/// @param unprotected packs without parity data, whose integrity is unknown
 public record HealResult(
     long packs, List<String> healed, List<String> damaged, long unprotected, double seconds) {
   public HealResult {

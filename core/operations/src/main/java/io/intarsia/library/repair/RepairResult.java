@@ -3,19 +3,16 @@ package io.intarsia.library.repair;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import java.util.List;
 
-/**
- * The result of a repair.
- *
- * @param damagedFiles the store files that were damaged before the repair
- * @param lost the number of needed chunks and objects that had no intact copy in the store
- * @param restored how many of them were found elsewhere
- * @param reindexed the versions whose trees were rebuilt from their disks, as {@code NAME@V}
- * @param notes messages about unusable sources and about rebuilt or restored parts
- * @param damaged the remaining damage; empty after a complete repair
- * @param damagedLeftOut the number of damaged items not listed
- * @param lostFiles the metadata files whose content was not recovered in full, even if the store is
- *     intact again
- */
+/// The result of a repair.
+///
+/// @param damagedFiles store files that were damaged before the repair
+/// @param lost chunks and objects that were lost
+/// @param restored how many of those were recovered
+/// @param reindexed each `NAME@V` whose directory trees were rebuilt
+/// @param notes messages about unusable sources and about rebuilt or restored parts
+/// @param damaged remaining damage
+/// @param damagedLeftOut as in [verify](#verify)
+/// @param lostFiles metadata files whose content was not recovered in full
 public record RepairResult(
     long damagedFiles,
     long lost,

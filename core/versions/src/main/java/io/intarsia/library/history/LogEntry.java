@@ -2,17 +2,17 @@ package io.intarsia.library.history;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * An entry in the change log.
- *
- * @param record the number of the record of this change
- * @param time in RFC 3339 format; null for records of older releases, which do not store it
- * @param user null for records of older releases
- * @param action one word, such as {@code checkin}
- * @param image the current name of the image or live image
- * @param version the version number, or null if the action does not concern a version
- * @param detail free text, such as a check-in message, or null
- */
+/// An entry in the change log.
+///
+/// @param record position in the log
+/// @param time null if not recorded
+/// @param user null if not recorded
+/// @param action `checkin`, `reindex`, `remove`, `undelete`, `purge`, `protect`, `unprotect`,
+///   `rename`, `default`, `lock`, `unlock`, `access`, `describe`, `label` or `options`; for live
+///   images, `clone`, `commit`, `takeover` or `discard`
+/// @param image the image's current name; for a live image, its name at the time
+/// @param version the version number, or null if the action does not concern a version
+/// @param detail human-readable
 public record LogEntry(
     long record,
     @Nullable String time,

@@ -2,18 +2,16 @@ package io.intarsia.library.history;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * An image that contains a version of another image which is no longer that image's default.
- *
- * @param version the image's default version
- * @param base the version of its parent image that it is derived from, as {@code NAME@V}
- * @param newest the parent image's default version, as {@code NAME@V}
- * @param waitsFor the parent image's name, if that image must be updated first; {@code base} then
- *     equals {@code newest}. It is {@link ProvenanceNode#NOT_VISIBLE} if the user cannot read the
- *     parent; {@code base} and {@code newest} then refer to the nearest readable ancestor.
- * @param withdrawn the nearest ancestor whose image has gone back to an older default version, as
- *     {@code NAME@V}; or null
- */
+/// An image that contains a version of another image which is no longer that image's default.
+///
+/// @param version the default version
+/// @param base the `NAME@V` it was derived from
+/// @param newest the base image's current default version, `NAME@V`
+/// @param waitsFor the base image's name, if that image must be updated first; `base` then equals
+///   `newest`. `not visible` if the user cannot read the base image; `base` and `newest` then refer
+///   to the nearest readable ancestor
+/// @param withdrawn the nearest [withdrawn](../guides/rebase.md#withdrawn-versions) `NAME@V` that
+///   the image contains
 public record OutdatedImage(
     String image,
     int version,

@@ -2,14 +2,13 @@ package io.intarsia.library.history;
 
 import java.util.List;
 
-/**
- * A version in a derivation tree. A version that the user may not read has the image name {@link
- * #NOT_VISIBLE}, the number 0 and no time.
- *
- * @param removed whether the version has been removed (it stays in the tree)
- * @param derived the versions derived from this one, oldest first
- * @param asked whether this is the requested version
- */
+/// A version in a derivation tree. A version that the user may not read has the image name {@link
+/// #NOT_VISIBLE}, the number 0 and no time.
+///
+/// @param image `not visible`, with version 0 and no time, if the user cannot read it
+/// @param removed whether the version has been removed (it stays in the tree)
+/// @param asked whether this is the requested version
+/// @param derived the versions derived from this one, oldest first
 public record ProvenanceNode(
     String image,
     int version,

@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
@@ -32,27 +31,31 @@ public final class RefreshCommand extends LibraryCommand {
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Trust the download URL of NAME from now on. Required if the URL was recorded by another user or on another host. Review the URL with 'intarsia show' first.");
+          "Trust the download URL of NAME from now on. Required if the URL was recorded by another"
+              + " user or on another host. Review the URL with 'intarsia show' first.");
   private final Argument<Boolean> force =
       flag(
           "--force",
           "Store the download of NAME even if it looks truncated, or older than the last one.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
 
-  private record Outcome(
+  /// @param status `updated`, `unchanged`, `skipped` or `failed`
+  /// @param version the version that matches the source
+  private record RefreshedJson(
       String image, String status, @Nullable Long version, @Nullable String problem) {}
 
   public RefreshCommand(Intarsia program) {
     super(
         program,
         "Download an image again if its source has changed.",
-        "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
-            + " if the file has changed and is a plausible successor: a complete disk image, and no older release. With --all, a failed download does not stop the other downloads, but the"
-            + " exit status is 1.",
-        "If you have changed the default version, the download is only a candidate. 'intarsia patch' carries your"
-            + " changes over to it.",
-        "An image that was checked in with --upstream follows its entry in 'intarsia upstreams', even if the"
-            + " entry's URLs have changed.");
+        "Downloads the image from the same URL and with the same options as last time. A new"
+            + " version is stored only if the file has changed and is a plausible successor: a"
+            + " complete disk image, and no older release. With --all, a failed download does not"
+            + " stop the other downloads, but the exit status is 1.",
+        "If you have changed the default version, the download is only a candidate. 'intarsia"
+            + " patch' carries your changes over to it.",
+        "An image that was checked in with --upstream follows its entry in 'intarsia upstreams',"
+            + " even if the entry's URLs have changed.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 
@@ -65,8 +68,8 @@ public final class RefreshCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
-    printIfJson(json -> json.array(outcomes, RefreshCommand::json));
+    List<RefreshedJson> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
+    printIfJson(() -> outcomes);
     if (outcomes.isEmpty() && !program.json()) {
       program.hint("nothing to refresh: no image was checked in from a URL");
     }
@@ -75,7 +78,7 @@ public final class RefreshCommand extends LibraryCommand {
         : ExitStatus.DONE;
   }
 
-  private Outcome refreshNamed(LibraryServices library) throws IOException {
+  private RefreshedJson refreshNamed(LibraryServices library) throws IOException {
     LastDownload last = LastDownload.of(library, name.get());
     if (last == null) {
       throw new LibraryException(
@@ -97,8 +100,8 @@ public final class RefreshCommand extends LibraryCommand {
     return refresh(library, last, source);
   }
 
-  private List<Outcome> refreshAll(LibraryServices library) throws IOException {
-    List<Outcome> outcomes = new ArrayList<>();
+  private List<RefreshedJson> refreshAll(LibraryServices library) throws IOException {
+    List<RefreshedJson> outcomes = new ArrayList<>();
     for (String image : library.inspection().imagesWithNote(Origin.PREFIX)) {
       try {
         LastDownload last = LastDownload.of(library, image);
@@ -108,7 +111,7 @@ public final class RefreshCommand extends LibraryCommand {
         Source source = new TrustedSources(program).find(last.version(), last.origin());
         if (source == null) {
           program.note("skipped: " + untrusted(last));
-          outcomes.add(new Outcome(image, "skipped", null, untrusted(last)));
+          outcomes.add(new RefreshedJson(image, "skipped", null, untrusted(last)));
         } else {
           outcomes.add(refresh(library, last, source));
         }
@@ -118,13 +121,13 @@ public final class RefreshCommand extends LibraryCommand {
         }
         String problem = Failure.of(e).message();
         program.note(image + ": " + problem);
-        outcomes.add(new Outcome(image, FAILED, null, problem));
+        outcomes.add(new RefreshedJson(image, FAILED, null, problem));
       }
     }
     return outcomes;
   }
 
-  private Outcome refresh(LibraryServices library, LastDownload last, Source trusted)
+  private RefreshedJson refresh(LibraryServices library, LastDownload last, Source trusted)
       throws IOException {
     String image = last.version().image();
     CheckInResult result =
@@ -151,8 +154,8 @@ public final class RefreshCommand extends LibraryCommand {
       }
     }
     return result == null
-        ? new Outcome(image, "unchanged", (long) last.version().version(), null)
-        : new Outcome(image, "updated", (long) result.version(), null);
+        ? new RefreshedJson(image, "unchanged", (long) last.version().version(), null)
+        : new RefreshedJson(image, "updated", (long) result.version(), null);
   }
 
   /** An upstream image takes the secret parts of its URLs from its entry. */
@@ -172,14 +175,5 @@ public final class RefreshCommand extends LibraryCommand {
                 + "', then run 'intarsia refresh "
                 + image
                 + " --trust'");
-  }
-
-  private static void json(JsonOutput json, Outcome each) {
-    json.object()
-        .put("image", each.image)
-        .put("status", each.status)
-        .putOptional("version", each.version)
-        .put("problem", each.problem)
-        .endObject();
   }
 }

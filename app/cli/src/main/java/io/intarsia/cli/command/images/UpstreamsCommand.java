@@ -3,13 +3,13 @@ package io.intarsia.cli.command.images;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia upstreams}: lists the names that {@code checkin --upstream} accepts. */
 public final class UpstreamsCommand extends Subcommand {
@@ -17,11 +17,12 @@ public final class UpstreamsCommand extends Subcommand {
     super(
         program,
         "List the images that 'checkin --upstream' can download.",
-        "Every download is verified against a checksum list. The list's signature is checked only if the entry names"
-            + " a keyring. With --verbose, the URLs are shown too.",
-        "To add or replace an entry, put a table such as [debian-13] in /etc/intarsia/upstreams.toml or"
-            + " ~/.config/intarsia/upstreams.toml. Its keys are url, checksums and, optionally, keyring and"
-            + " description. Your own file takes precedence.");
+        "Every download is verified against a checksum list. The list's signature is checked only"
+            + " if the entry names a keyring. With --verbose, the URLs are shown too.",
+        "To add or replace an entry, put a table such as [debian-13] in"
+            + " /etc/intarsia/upstreams.toml or ~/.config/intarsia/upstreams.toml. Its keys are"
+            + " url, checksums and, optionally, keyring and description. Your own file takes"
+            + " precedence.");
     examples("intarsia upstreams", "intarsia upstreams --verbose");
   }
 
@@ -35,7 +36,7 @@ public final class UpstreamsCommand extends Subcommand {
     }
     printList(
         shown,
-        UpstreamsCommand::json,
+        UpstreamJson::of,
         text -> {
           if (program.isVerbose()) {
             details(text, shown);
@@ -74,14 +75,26 @@ public final class UpstreamsCommand extends Subcommand {
     return MessageLine.printable(Objects.requireNonNullElse(upstream.file(), "built-in list"));
   }
 
-  private static void json(JsonOutput json, Upstream each) {
-    json.object()
-        .put("name", each.name())
-        .put("description", each.description())
-        .put("url", each.source().url())
-        .put("checksums", each.source().checksums())
-        .put("keyring", each.source().keyring())
-        .put("file", each.file())
-        .endObject();
+  /// @param description may be empty
+  /// @param url without credentials
+  /// @param checksums a URL without credentials, or a path
+  /// @param keyring URL or path; null if no signature is checked
+  /// @param file the file that defines the entry; null if it is built in
+  record UpstreamJson(
+      String name,
+      String description,
+      String url,
+      String checksums,
+      @Nullable String keyring,
+      @Nullable String file) {
+    static UpstreamJson of(Upstream each) {
+      return new UpstreamJson(
+          each.name(),
+          each.description(),
+          each.source().url(),
+          Objects.requireNonNull(each.source().checksums()),
+          each.source().keyring(),
+          each.file());
+    }
   }
 }

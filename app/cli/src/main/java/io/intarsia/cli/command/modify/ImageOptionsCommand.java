@@ -9,6 +9,7 @@ import io.intarsia.cli.command.inspect.ScanCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.report.OptionsReport;
+import io.intarsia.command.report.OptionsReport.ImageOptionsJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
@@ -41,12 +42,14 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
       option(
           "--run",
           "COMMAND",
-          "Run the shell command COMMAND in a chroot after each update, before the tests. Reject the version if it fails.");
+          "Run the shell command COMMAND in a chroot after each update, before the tests. Reject"
+              + " the version if it fails.");
   private final Argument<String> test =
       option(
           "--test",
           "COMMAND",
-          "Run the shell command COMMAND as root in each booted version, and reject the version if it fails.");
+          "Run the shell command COMMAND as root in each booted version, and reject the version if"
+              + " it fails.");
   private final Argument<Boolean> noBoot =
       flag("--no-boot", "Release versions without a boot test.");
   private final Argument<Firmware> firmware =
@@ -60,18 +63,21 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
           "--reject-findings",
           "SEVERITY",
           ScanCommand::severity,
-          "Reject a version if its scan has become incomplete, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
+          "Reject a version if its scan has become incomplete, or has a fixable finding of at least"
+              + " this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
   private final Argument<List<Path>> ignoreFiles = options(ScanCommand.ignoreFileOption());
   private final Argument<List<Path>> vexFiles = options(ScanCommand.vexOption());
   private final Argument<List<String>> reset =
       options(
           list(
               "--reset",
-              "Use the defaults for these options, whatever is saved or inherited. LIST is all, or names such as test,no-boot."));
+              "Use the defaults for these options, whatever is saved or inherited. LIST is all, or"
+                  + " names such as test,no-boot."));
   private final Argument<Boolean> save =
       flag(
           "--save",
-          "Do not patch, but save the options from --security to --reset with the named images. Derived images inherit them.");
+          "Do not patch, but save the options from --security to --reset with the named images."
+              + " Derived images inherit them.");
   private final Argument<Boolean> exclude =
       flag("--exclude", "With --save: leave the images out of --all and --derived-from.");
   private final Argument<List<String>> unset =
@@ -81,7 +87,8 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
           "--inherit-from",
           "BASE",
           Converters::name,
-          "With --save: inherit the options of BASE. Default: the image that the first version was derived from.");
+          "With --save: inherit the options of BASE. Default: the image that the first version was"
+              + " derived from.");
 
   ImageOptionsCommand(Intarsia program, String... description) {
     super(program, description);
@@ -193,7 +200,12 @@ abstract class ImageOptionsCommand extends DiskServingCommand {
     for (String image : images) {
       saved.put(image, library.releases().options(image));
     }
-    printResult(json -> OptionsReport.json(json, saved), text -> OptionsReport.text(text, saved));
+    printResult(
+        () ->
+            saved.entrySet().stream()
+                .map(each -> ImageOptionsJson.of(each.getKey(), each.getValue()))
+                .toList(),
+        text -> OptionsReport.text(text, saved));
     return ExitStatus.DONE;
   }
 }

@@ -48,7 +48,8 @@ public final class MirrorCommand extends LibraryCommand {
   private final Argument<Boolean> restore =
       flag(
           "--restore",
-          "Download the mirror into the store's directory, which must be empty or missing, and verify it.");
+          "Download the mirror into the store's directory, which must be empty or missing, and"
+              + " verify it.");
   private final Argument<Boolean> startAgain =
       flag("--new", "Start a new mirror where an earlier one is gone, such as on another disk.");
   private final Argument<Double> sample =
@@ -56,10 +57,10 @@ public final class MirrorCommand extends LibraryCommand {
           described(
                   "--verify",
                   "P",
-                  "After the update, download P percent of the mirror (such as 5 or 5%), compare it with the store,"
-                      + " and replace damaged files.",
-                  "Each run reads a different sample, so twenty runs at 5% cover everything. If the mirror was"
-                      + " damaged, the exit status is 3.")
+                  "After the update, download P percent of the mirror (such as 5 or 5%), compare it"
+                      + " with the store, and replace damaged files.",
+                  "Each run reads a different sample, so twenty runs at 5% cover everything. If the"
+                      + " mirror was damaged, the exit status is 3.")
               .converters(Converters.percentage(100)));
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Argument<Boolean> probe =
@@ -75,10 +76,13 @@ public final class MirrorCommand extends LibraryCommand {
     super(
         program,
         "Copy the store to object storage with rclone, or restore it.",
-        "The first run needs an empty destination. Later runs upload what is new, and delete what 'intarsia gc' has"
-            + " freed. Live images and the live directory are included. An encrypted store stays encrypted. Backups and other commands can run at the same time.",
-        "The command refuses the mirror of another store, and a mirror that has changes which this store lacks. If"
-            + " the store is damaged, the mirror keeps its intact copies, and the exit status is 3.",
+        "The first run needs an empty destination. Later runs upload what is new, and delete what"
+            + " 'intarsia gc' has freed. Live images and the live directory are included. An"
+            + " encrypted store stays encrypted. Backups and other commands can run at the same"
+            + " time.",
+        "The command refuses the mirror of another store, and a mirror that has changes which this"
+            + " store lacks. If the store is damaged, the mirror keeps its intact copies, and the"
+            + " exit status is 3.",
         "To resume an interrupted run, start it again.");
     examples(
         "intarsia mirror s3:bucket/images",
@@ -92,12 +96,12 @@ public final class MirrorCommand extends LibraryCommand {
     refuseIf(path.get().isBlank(), "REMOTE must not be empty");
     refuseIf(
         path.get().matches("(?i)\\w+://.*"),
-        "REMOTE must be an rclone path, such as s3:bucket/images, not a URL; to copy to another store, use"
-            + " 'intarsia push --all'");
+        "REMOTE must be an rclone path, such as s3:bucket/images, not a URL; to copy to another"
+            + " store, use 'intarsia push --all'");
     refuseIf(
         program.stores().server() != null || program.stores().isCluster(),
-        "mirror needs a store in a local directory; for a server, run it there with --store DIR, and for a cluster,"
-            + " see docs/guides/backup-store.md");
+        "mirror needs a store in a local directory; for a server, run it there with --store DIR,"
+            + " and for a cluster, see docs/guides/backup-store.md");
     refuseIf(restore.get() && startAgain.get(), "--new cannot be combined with --restore");
     refuseIf(
         restore.get() && verifies(),
@@ -188,7 +192,8 @@ public final class MirrorCommand extends LibraryCommand {
         probe.get() || !DirectoryMaintenance.exists(library) || checkpoint(library);
     if (!isComplete && DirectoryMaintenance.hasGaps(library)) {
       throw new LibraryException(
-          "the mirror was not updated, because it could lose its copies of files in the live directory; free space on the store's disk");
+          "the mirror was not updated, because it could lose its copies of files in the live"
+              + " directory; free space on the store's disk");
     }
     isComplete &= probe.get() || snapshot(library);
     MirrorResult result;
@@ -206,8 +211,8 @@ public final class MirrorCommand extends LibraryCommand {
     }
     if (result.isDamaged()) {
       program.note(
-          "the store is damaged, so only intact files were uploaded and nothing was deleted from the mirror; run"
-              + " 'intarsia verify', and see docs/guides/mirror.md");
+          "the store is damaged, so only intact files were uploaded and nothing was deleted from"
+              + " the mirror; run 'intarsia verify', and see docs/guides/mirror.md");
     }
     String deleted = Counts.text(result.deletedFiles(), "file", "files");
     String summary =
@@ -299,18 +304,17 @@ public final class MirrorCommand extends LibraryCommand {
     boolean isDamaged = result.isDamaged() || (verifies() && !result.repaired().isEmpty());
     printReport(
         !isDamaged,
-        json ->
-            json.object()
-                .put("remote", remote().toString())
-                .put("copiedFiles", result.copiedFiles())
-                .put("copiedBytes", result.copiedBytes())
-                .put("deletedFiles", result.deletedFiles())
-                .put("verifiedFiles", result.verifiedFiles())
-                .put("verifiedBytes", result.verifiedBytes())
-                .put("repairedFiles", result.repaired().size())
-                .put("damaged", isDamaged)
-                .putSeconds("seconds", (System.nanoTime() - startNanos) / 1e9)
-                .endObject(),
+        () ->
+            new MirrorJson(
+                remote().toString(),
+                result.copiedFiles(),
+                result.copiedBytes(),
+                result.deletedFiles(),
+                result.verifiedFiles(),
+                result.verifiedBytes(),
+                result.repaired().size(),
+                isDamaged,
+                (System.nanoTime() - startNanos) / 1e9),
         text -> {
           text.line(summary);
           if (verified != null) {
@@ -319,4 +323,24 @@ public final class MirrorCommand extends LibraryCommand {
         });
     return isDamaged ? ExitStatus.DAMAGE_FOUND : ExitStatus.DONE;
   }
+
+  /// @param remote the mirror, without any credentials
+  /// @param copiedFiles what was uploaded; with `--restore`, what was downloaded
+  /// @param copiedBytes what was uploaded; with `--restore`, what was downloaded
+  /// @param deletedFiles files that were deleted from the mirror
+  /// @param verifiedFiles the sample that `--verify` downloaded and compared
+  /// @param verifiedBytes the sample that `--verify` downloaded and compared
+  /// @param repairedFiles files that were damaged or lost in the mirror, and have been replaced
+  /// @param damaged whether damage was found in the store, or with `--verify` in the mirror, or the
+  ///   restored mirror was incomplete
+  private record MirrorJson(
+      String remote,
+      long copiedFiles,
+      long copiedBytes,
+      long deletedFiles,
+      long verifiedFiles,
+      long verifiedBytes,
+      long repairedFiles,
+      boolean damaged,
+      double seconds) {}
 }

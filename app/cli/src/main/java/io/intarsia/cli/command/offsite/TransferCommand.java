@@ -14,7 +14,6 @@ import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.directory.DirectoryMaintenance;
@@ -67,9 +66,9 @@ public final class TransferCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Copy all versions of all images. This includes each image's labels, description, owner, permissions, lock,"
-              + " default version and protected versions. Settings that were changed at the destination are not overwritten, and nothing"
-              + " is removed there.");
+          "Copy all versions of all images. This includes each image's labels, description, owner,"
+              + " permissions, lock, default version and protected versions. Settings that were"
+              + " changed at the destination are not overwritten, and nothing is removed there.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
@@ -106,9 +105,10 @@ public final class TransferCommand extends LibraryCommand {
                         : new String[] {"--from-key-file"})
                 .type(Path.class));
     String backupsHelp =
-        "For each VM, copy all backups that were made since the last one that the destination received. Do not give"
-            + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"
-            + " the destination. 'intarsia backups' on the source shows the status of the copies.";
+        "For each VM, copy all backups that were made since the last one that the destination"
+            + " received. Do not give NAME[@V] with this option. With --backups, you can use the"
+            + " --keep options to remove old backups from the destination. 'intarsia backups' on"
+            + " the source shows the status of the copies.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     probe =
         isPush
@@ -139,9 +139,9 @@ public final class TransferCommand extends LibraryCommand {
             "--verify",
             "P",
             Converters.percentage(100),
-            "With --backups: verify the copies of P percent of the VMs (such as 5%), starting with those verified"
-                + " longest ago. The destination reads each VM's newest backup and one older one. Damaged copies are"
-                + " sent again, and the exit status is 3.");
+            "With --backups: verify the copies of P percent of the VMs (such as 5%), starting with"
+                + " those verified longest ago. The destination reads each VM's newest backup and"
+                + " one older one. Damaged copies are sent again, and the exit status is 3.");
     return () -> percent.orElse(0.0);
   }
 
@@ -158,7 +158,8 @@ public final class TransferCommand extends LibraryCommand {
           "intarsia push debian https://images.example.org"
         },
         "Copy versions to another store.",
-        "Only data that the destination lacks is sent. Changed files inside an image are sent as deltas.",
+        "Only data that the destination lacks is sent. Changed files inside an image are sent as"
+            + " deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 
@@ -168,7 +169,8 @@ public final class TransferCommand extends LibraryCommand {
         false,
         new String[] {"intarsia pull debian /backup/store", "intarsia pull --all /backup/store"},
         "Copy versions from another store.",
-        "Only data that this store lacks is fetched. Changed files inside an image are fetched as deltas.",
+        "Only data that this store lacks is fetched. Changed files inside an image are fetched as"
+            + " deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 
@@ -251,8 +253,9 @@ public final class TransferCommand extends LibraryCommand {
         if (areSettingsRefused.get()) {
           if (!isPush || SshAddress.parse(store) == null) {
             throw new NotAllowedException(
-                "copied all versions, but not the images' settings, such as owners and access lists;"
-                    + " only administrators of the destination may do that, with an unrestricted token");
+                "copied all versions, but not the images' settings, such as owners and access"
+                    + " lists; only administrators of the destination may do that, with an"
+                    + " unrestricted token");
           }
           program.hint("image settings were not copied, because the SSH key is append-only");
         }
@@ -289,7 +292,7 @@ public final class TransferCommand extends LibraryCommand {
       }
     }
     double seconds = (System.nanoTime() - start) / 1e9;
-    printReport(json -> json(json, done, seconds), text -> text(text, done));
+    printReport(() -> PushJson.of(done, seconds), text -> text(text, done));
     return status;
   }
 
@@ -375,26 +378,6 @@ public final class TransferCommand extends LibraryCommand {
     return LocalPath.ofStore(Path.of(store)).toAbsolutePath().normalize();
   }
 
-  private static void json(JsonOutput json, OffsiteCopy.Report done, double seconds) {
-    List<PushResult> results = done.pushed();
-    json.object().array("versions");
-    for (PushResult result : results) {
-      json.object()
-          .put("image", result.received().name())
-          .put("version", result.received().version())
-          .put("added", result.received().added())
-          .endObject();
-    }
-    json.endArray()
-        .put("verified", done.verified().stream().map(String::valueOf).toList())
-        .put("removed", removed(done))
-        .put("sentChunks", results.stream().mapToLong(PushResult::sentChunks).sum())
-        .put("sentBytes", results.stream().mapToLong(PushResult::sentBytes).sum())
-        .put("knownChunks", results.stream().mapToLong(PushResult::knownChunks).sum())
-        .putSeconds("seconds", seconds)
-        .endObject();
-  }
-
   private static List<String> removed(OffsiteCopy.Report done) {
     return done.removed().stream()
         .flatMap(each -> each.versions().stream().map(number -> each.image() + "@" + number))
@@ -423,6 +406,40 @@ public final class TransferCommand extends LibraryCommand {
     }
     for (String version : removed(done)) {
       text.line("removed " + version + " from the destination");
+    }
+  }
+
+  /// @param versions the requested versions; with `--all`, those that were missing
+  /// @param verified with `--backups`, the copies that were found intact, as `NAME@V`
+  /// @param removed those that were removed
+  /// @param knownChunks queried chunks that the destination already had
+  record PushJson(
+      List<PushedJson> versions,
+      List<ImageReference> verified,
+      List<String> removed,
+      long sentChunks,
+      long sentBytes,
+      long knownChunks,
+      double seconds) {
+    static PushJson of(OffsiteCopy.Report done, double seconds) {
+      List<PushResult> results = done.pushed();
+      return new PushJson(
+          results.stream().map(PushedJson::of).toList(),
+          done.verified(),
+          TransferCommand.removed(done),
+          results.stream().mapToLong(PushResult::sentChunks).sum(),
+          results.stream().mapToLong(PushResult::sentBytes).sum(),
+          results.stream().mapToLong(PushResult::knownChunks).sum(),
+          seconds);
+    }
+  }
+
+  /// @param image name at the destination
+  /// @param added false if the destination already had it
+  record PushedJson(String image, int version, boolean added) {
+    static PushedJson of(PushResult result) {
+      return new PushedJson(
+          result.received().name(), result.received().version(), result.received().added());
     }
   }
 }

@@ -7,7 +7,6 @@ import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.command.notify.Webhook;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class NotifyCommand extends LibraryCommand {
   private static final String OFF = "off";
   private static final String NIGHTLY =
-      "The nightly job has its own recipients, in nightly.toml; test them with 'intarsia nightly --test'";
+      "The nightly job has its own recipients, in nightly.toml; test them with 'intarsia nightly"
+          + " --test'";
 
   private final Argument<String> webhook =
       option("--webhook", "URL|off", "POST each notification to this URL as JSON.");
@@ -59,9 +59,10 @@ public final class NotifyCommand extends LibraryCommand {
     super(
         program,
         "Configure notifications by webhook or e-mail.",
-        "Once a minute, 'intarsia serve' checks the backups, the free space, the cluster nodes and the results of"
-            + " 'intarsia scan'. It also checks for corrupt data, and for images whose base image has a newer"
-            + " version. The server sends one notification per problem.",
+        "Once a minute, 'intarsia serve' checks the backups, the free space, the cluster nodes and"
+            + " the results of 'intarsia scan'. It also checks for corrupt data, and for images"
+            + " whose base image has a newer version. The server sends one notification per"
+            + " problem.",
         "Without options, the command shows the current settings. " + NIGHTLY + ".");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",
@@ -73,7 +74,8 @@ public final class NotifyCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     if (program.stores().server() != null) {
       throw new LibraryException(
-          "'notify' needs direct access to the store; run it on the server's host with --store DIR");
+          "'notify' needs direct access to the store; run it on the server's host with --store"
+              + " DIR");
     }
     Notifications notifications =
         new Notifications(
@@ -84,7 +86,8 @@ public final class NotifyCommand extends LibraryCommand {
     }
     if ((test.get() || send.get()) && notifications.settings().channels().isEmpty()) {
       throw new LibraryException(
-          "no recipient is configured for the server's alerts; add --webhook URL, or --mail ADDRESS --smtp URL. "
+          "no recipient is configured for the server's alerts; add --webhook URL, or --mail ADDRESS"
+              + " --smtp URL. "
               + NIGHTLY);
     }
     List<State> tries = new ArrayList<>(test.get() ? notifications.test(Instant.now()) : List.of());
@@ -92,7 +95,7 @@ public final class NotifyCommand extends LibraryCommand {
     List<State> states = notifications.states();
     printReport(
         test.get() || send.get(),
-        json -> json.array(states, NotifyCommand::json),
+        () -> states.stream().map(NotifyJson::of).toList(),
         text -> text(text, states));
     List<String> errors =
         tries.stream().flatMap(state -> Stream.ofNullable(state.error())).distinct().toList();
@@ -136,16 +139,6 @@ public final class NotifyCommand extends LibraryCommand {
             : PasswordInput.choose(passwordFile.get()));
   }
 
-  private static void json(JsonOutput json, State state) {
-    Instant time = state.time();
-    json.object()
-        .put("channel", state.channel().name())
-        .put("target", state.channel().target())
-        .put("time", time == null ? null : time.truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("error", state.error())
-        .endObject();
-  }
-
   private static void text(TextOutput text, List<State> states) throws IOException {
     if (states.isEmpty()) {
       text.line("notifications are off; enable them with --webhook or --mail");
@@ -164,5 +157,20 @@ public final class NotifyCommand extends LibraryCommand {
     }
     String time = Times.withZone(state.time());
     return state.error() == null ? "last message " + time : "failed " + time + ": " + state.error();
+  }
+
+  /// @param channel `webhook` or `mail`
+  /// @param target the destination, without secrets
+  /// @param time time of the last delivery attempt
+  /// @param error why it failed
+  record NotifyJson(String channel, String target, @Nullable Instant time, @Nullable String error) {
+    static NotifyJson of(State state) {
+      Instant time = state.time();
+      return new NotifyJson(
+          state.channel().name(),
+          state.channel().target(),
+          time == null ? null : time.truncatedTo(ChronoUnit.SECONDS),
+          state.error());
+    }
   }
 }

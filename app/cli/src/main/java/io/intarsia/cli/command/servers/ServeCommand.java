@@ -32,6 +32,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,8 @@ public final class ServeCommand extends LibraryCommand {
       options(
           "--administrator",
           "USER|@GROUP",
-          "Make this local user or group an administrator. The following are always administrators: root, the store's"
-              + " owner, and the user who runs the server. Repeatable.");
+          "Make this local user or group an administrator. The following are always administrators:"
+              + " root, the store's owner, and the user who runs the server. Repeatable.");
 
   private final Argument<URI> keystone =
       option(
@@ -89,8 +90,8 @@ public final class ServeCommand extends LibraryCommand {
       options(
           "--oidc-group",
           "GROUP",
-          "Admit only the members of this group at the identity provider. Repeatable. Without this option or"
-              + " --oidc-anyone, the provider's users get no new accounts.");
+          "Admit only the members of this group at the identity provider. Repeatable. Without this"
+              + " option or --oidc-anyone, the provider's users get no new accounts.");
   private final Argument<Boolean> anyone =
       flag(
           "--oidc-anyone", "Give an account to everyone whom the identity provider authenticates.");
@@ -100,8 +101,8 @@ public final class ServeCommand extends LibraryCommand {
           described(
                   "--schedule",
                   "WHEN",
-                  "Run gc, verify or optimize on a schedule, such as 'gc daily 03:00', 'verify weekly"
-                      + " sunday 04:00' or 'gc every 6h'. Repeatable.")
+                  "Run gc, verify or optimize on a schedule, such as 'gc daily 03:00', 'verify"
+                      + " weekly sunday 04:00' or 'gc every 6h'. Repeatable.")
               .auxiliaryTypes(Schedule.class)
               .converters(text -> Converters.parsed(() -> Schedule.parse(text))));
 
@@ -109,10 +110,11 @@ public final class ServeCommand extends LibraryCommand {
     super(
         program,
         "Serve the store to other users, with a web UI and an HTTP API.",
-        "The server enforces each user's permissions, so users need no access to the store's files or key. If you give"
-            + " --socket PATH, local users can connect with --store unix:PATH. They need access to the socket's directory.",
-        "The server runs until you press Ctrl-C or send SIGTERM. It finishes the requests in progress before it"
-            + " exits.");
+        "The server enforces each user's permissions, so users need no access to the store's files"
+            + " or key. If you give --socket PATH, local users can connect with --store unix:PATH."
+            + " They need access to the socket's directory.",
+        "The server runs until you press Ctrl-C or send SIGTERM. It finishes the requests in"
+            + " progress before it exits.");
     examples(
         "intarsia serve",
         "intarsia serve --socket /run/intarsia/socket",
@@ -150,7 +152,8 @@ public final class ServeCommand extends LibraryCommand {
         "--oidc-anyone cannot be combined with --oidc-group");
     if (!issuer.isAbsent() && !hasAdmissionRule()) {
       program.note(
-          "only existing accounts can log in through the identity provider; to admit others, add --oidc-group or --oidc-anyone");
+          "only existing accounts can log in through the identity provider; to admit others, add"
+              + " --oidc-group or --oidc-anyone");
     }
     ListenAddress address = network();
     refuseIf(address == null && !certificate.isAbsent(), "TLS requires --listen HOST:PORT");
@@ -240,12 +243,11 @@ public final class ServeCommand extends LibraryCommand {
   private void printAddresses(
       @Nullable Path path, @Nullable String url, @Nullable String firstLogin) throws IOException {
     printResult(
-        json ->
-            json.object()
-                .put("listen", path == null ? url : "unix:" + path)
-                .put("url", url)
-                .put("login", firstLogin == null ? null : url + firstLogin)
-                .endObject(),
+        () ->
+            new ServeJson(
+                path == null ? Objects.requireNonNull(url) : "unix:" + path,
+                url,
+                firstLogin == null ? null : url + firstLogin),
         text -> {
           text.line("listening on " + (path == null ? url : path) + "; press Ctrl-C to stop");
           if (path != null) {
@@ -260,4 +262,10 @@ public final class ServeCommand extends LibraryCommand {
           }
         });
   }
+
+  /// @param listen `unix:PATH`, as accepted by `--store`, or the address in `url`
+  /// @param url for browsers and remote clients
+  /// @param login single-use administrator login link, valid for an hour; null if an administrator
+  ///   account exists
+  private record ServeJson(String listen, @Nullable String url, @Nullable String login) {}
 }

@@ -18,6 +18,7 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +34,13 @@ public final class TestBootCommand extends VmCommand {
     super(
         program,
         "Check that a version boots.",
-        "Boots a temporary clone in QEMU, without network access. The test passes when a login prompt appears,"
-            + " systemd reaches its default target, or the guest agent reports a running system. For a VM backup, the"
-            + " test uses the VM's firmware and all of its disks. Neither root nor libvirt is needed.",
+        "Boots a temporary clone in QEMU, without network access. The test passes when a login"
+            + " prompt appears, systemd reaches its default target, or the guest agent reports a"
+            + " running system. For a VM backup, the test uses the VM's firmware and all of its"
+            + " disks. Neither root nor libvirt is needed.",
         "Failed systemd services are listed, but do not fail the test.",
-        "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
+        "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is"
+            + " unknown.");
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }
 
@@ -93,20 +96,17 @@ public final class TestBootCommand extends VmCommand {
     FailedServices failed = result.failedServices();
     printReport(
         result.outcome() == Outcome.PASSED,
-        json ->
-            json.object()
-                .put("image", result.image().name())
-                .put("version", Objects.requireNonNull(result.image().version()))
-                .put("result", BackupCheck.text(result.outcome()))
-                .put("reason", result.reason())
-                .put("failedServices", failed.names())
-                .put("failedServicesComplete", failed.complete())
-                .putSeconds("seconds", seconds)
-                .put(
-                    "consoleLog", files.consoleLog() == null ? null : files.consoleLog().toString())
-                .put(
-                    "screenshot", files.screenshot() == null ? null : files.screenshot().toString())
-                .endObject(),
+        () ->
+            new TestBootJson(
+                result.image().name(),
+                Objects.requireNonNull(result.image().version()),
+                BackupCheck.text(result.outcome()),
+                result.reason(),
+                failed.names(),
+                failed.complete(),
+                seconds,
+                files.consoleLog(),
+                files.screenshot()),
         text -> {
           text.line(
               "%s: %s after %s: %s"
@@ -124,4 +124,23 @@ public final class TestBootCommand extends VmCommand {
           }
         });
   }
+
+  /// @param result `passed`, `failed` or `unknown`
+  /// @param reason human-readable
+  /// @param failedServices the systemd units that are [known to have
+  ///   failed](releases.md#failed-services)
+  /// @param failedServicesComplete if false, others may have failed, even if the list is empty
+  /// @param seconds how long the VM ran
+  /// @param consoleLog file path
+  /// @param screenshot file path
+  private record TestBootJson(
+      String image,
+      int version,
+      String result,
+      String reason,
+      List<String> failedServices,
+      boolean failedServicesComplete,
+      double seconds,
+      @Nullable Path consoleLog,
+      @Nullable Path screenshot) {}
 }

@@ -1,12 +1,14 @@
-package io.intarsia.server.api;
+package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,15 +20,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The API's schemas must match docs/reference/json.md. If they do not, the test regenerates them:
- * review the difference, and commit it.
+ * The key tables of docs/reference/json.md must match the records that are printed, and the API's
+ * schemas must match those tables. If they do not, the test regenerates them: review the
+ * difference, and commit it.
  */
 class SchemasTest {
   private static final Path SCHEMAS =
       Path.of("../../app/server/src/main/resources/io/intarsia/server/api/schemas.json");
 
+  private static final Path REFERENCE = Path.of("../../docs/reference/json.md");
+  private static final Pattern TABLE = Pattern.compile("(?m)^(All keys of .*\\n\\n)?(\\|.*\\n)+");
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");
+  private static final Pattern DOCUMENT = Pattern.compile("\\| \\[([a-z-]+)]");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final String LIST = "list of ";
 
@@ -34,9 +40,14 @@ class SchemasTest {
 
   private final Set<String> commands = new HashSet<>();
 
+  /** For each section that has all keys of another, that other section. */
+  private final Map<String, String> bases = new HashMap<>();
+
   @Test
-  void schemasMatchTheJsonReference() throws IOException {
-    readDocument();
+  void theReferenceAndTheSchemasMatchTheRecords() throws Exception {
+    String reference = withTables(Files.readString(REFERENCE));
+    boolean wasCurrent = update(REFERENCE, reference);
+    readDocument(reference);
     addWarnings();
     assertThat(schemas.findValuesAsString("$ref"))
         .as("link targets; the heading of a schema contains no spaces")
@@ -45,22 +56,49 @@ class SchemasTest {
         schemas.properties().stream()
             .map(each -> "\"" + each.getKey() + "\":" + each.getValue())
             .collect(Collectors.joining(",\n", "{\n", "\n}\n"));
-    String found = Files.exists(SCHEMAS) ? Files.readString(SCHEMAS) : "";
-    if (!found.equals(expected)) {
-      Files.writeString(SCHEMAS, expected);
-    }
-    assertThat(found.equals(expected))
-        .as("%s did not match docs/reference/json.md and was regenerated", SCHEMAS)
+    wasCurrent &= update(SCHEMAS, expected);
+    assertThat(wasCurrent)
+        .as("%s or %s was stale, and has been regenerated", REFERENCE, SCHEMAS)
         .isTrue();
   }
 
-  private void readDocument() throws IOException {
+  /** Returns whether the file had that text already. */
+  private static boolean update(Path file, String text) throws IOException {
+    boolean isCurrent = Files.exists(file) && Files.readString(file).equals(text);
+    if (!isCurrent) {
+      Files.writeString(file, text);
+    }
+    return isCurrent;
+  }
+
+  /** Replaces the table of each section, keeps its other text, and appends the missing sections. */
+  private static String withTables(String reference) throws Exception {
+    List<String> parts = List.of(reference.split("(?m)^(?=## )", -1));
+    Set<String> documents =
+        DOCUMENT
+            .matcher(parts.getFirst())
+            .results()
+            .map(link -> link.group(1))
+            .collect(Collectors.toSet());
+    Map<String, String> tables = new KeyTables(documents).all();
+    StringBuilder text = new StringBuilder(parts.getFirst());
+    for (String part : parts.subList(1, parts.size())) {
+      String section = part.substring(3, part.indexOf('\n'));
+      String table = tables.remove(section);
+      text.append(
+          table == null ? part : TABLE.matcher(part).replaceFirst(Matcher.quoteReplacement(table)));
+    }
+    tables.forEach((section, table) -> text.append("\n## " + section + "\n\n" + table));
+    return text.toString();
+  }
+
+  private void readDocument(String reference) {
     String section = "";
-    for (String line : Files.readAllLines(Path.of("../../docs/reference/json.md"))) {
+    for (String line : reference.lines().toList()) {
       if (line.startsWith("## ")) {
         section = line.substring(3);
       } else if (line.startsWith("All keys of ")) {
-        schemas.set(section, schemas.get(section(line)).deepCopy());
+        bases.put(section, section(line));
       } else if (line.startsWith("| `")) {
         String[] cells = line.split(" *\\| *", -1);
         List<String> names = CODE.matcher(cells[1]).results().map(name -> name.group(1)).toList();
@@ -74,10 +112,23 @@ class SchemasTest {
               commands.add(answer);
             }
           } else {
-            key(section, name, cells[2]);
+            key(section, name, cells[2], cells[3]);
           }
         }
       }
+    }
+    List.copyOf(bases.keySet()).forEach(this::addBase);
+  }
+
+  private void addBase(String section) {
+    String base = bases.remove(section);
+    if (base != null) {
+      addBase(base);
+      JsonNode own = schemas.get(section);
+      ObjectNode all = (ObjectNode) schemas.get(base).deepCopy();
+      all.withObject("/properties").setAll((ObjectNode) own.get("properties"));
+      own.path("required").forEach(all.withArray("/required")::add);
+      schemas.set(section, all);
     }
   }
 
@@ -96,11 +147,15 @@ class SchemasTest {
     }
   }
 
-  private void key(String section, String name, String type) {
+  private void key(String section, String name, String type, String description) {
     ObjectNode object = schemas.withObject("/" + section);
     object.put("type", "object");
     ObjectNode properties = object.withObject("/properties");
-    properties.set(name, schema(type));
+    ObjectNode schema = schema(type);
+    if (!description.isEmpty()) {
+      schema.put("description", description.replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1"));
+    }
+    properties.set(name, schema);
     if (type.startsWith("text") && !properties.has(name + "Bytes")) {
       properties.putObject(name + "Bytes").put("type", "string").put("contentEncoding", "base64");
     }
