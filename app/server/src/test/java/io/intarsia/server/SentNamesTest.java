@@ -1,9 +1,11 @@
 package io.intarsia.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.command.CommandRuns;
 import io.intarsia.command.notify.NotifySettings;
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.user.StoredAccounts;
@@ -12,24 +14,31 @@ import io.intarsia.remote.user.StoredTokens;
 import io.intarsia.server.job.JobRecord;
 import io.intarsia.server.notify.Delivery;
 import io.intarsia.server.upload.StoredUpload;
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Checks the names used in messages and stored files against {@code records.txt}. */
+/**
+ * Checks that the names which the last release sends and stores, as listed in {@code records.txt},
+ * still exist. A new name needs no entry until it is released: {@code -Dintarsia.pin=true} rewrites
+ * the list.
+ */
 class SentNamesTest {
+  private static final Path PINNED =
+      Path.of("../../app/server/src/test/resources/io/intarsia/server/records.txt");
+
   private static final List<Class<?>> STORED =
       List.of(
           CommandRuns.class,
@@ -96,11 +105,7 @@ class SentNamesTest {
   @Test
   void keepsSerializedNamesStable() throws Exception {
     for (Operation operation : Operations.all()) {
-      names.put(
-          "/library/" + operation.wireName(),
-          operation.parameters().stream()
-              .map(parameter -> parameter.role().name())
-              .collect(Collectors.joining(" ")));
+      names.put("/library/" + operation.name(), roles(operation));
       operation.parameters().stream()
           .filter(parameter -> parameter.role() != Operation.Role.MACHINE) // as SentMachine
           .forEach(parameter -> add(parameter.type()));
@@ -110,18 +115,38 @@ class SentNamesTest {
     for (String name : AUXILIARY) {
       add(Class.forName(Operation.class.getPackageName() + "." + name));
     }
-    String text =
-        names.entrySet().stream()
-            .map(entry -> (entry.getKey() + ": " + entry.getValue()).strip() + "\n")
-            .collect(Collectors.joining());
-    try (InputStream in = SentNamesTest.class.getResourceAsStream("records.txt")) {
-      String pinned = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(text)
-          .as(
-              "Record component names are the keys of messages and stored files. Clients, nodes and"
-                  + " stores of other releases lose renamed or removed components: add a new one"
-                  + " instead, and list it in records.txt")
-          .isEqualTo(pinned);
+    if (Boolean.getBoolean("intarsia.pin")) {
+      Files.write(
+          PINNED,
+          names.entrySet().stream()
+              .map(each -> (each.getKey() + ": " + each.getValue()).strip())
+              .toList());
     }
+    for (String line : Files.readAllLines(PINNED)) {
+      String name = line.substring(0, line.indexOf(':'));
+      String pinned = line.substring(name.length() + 1).strip();
+      if (!name.startsWith("/")) {
+        assertThat(names.getOrDefault(name, "").split(" ", -1))
+            .as("the keys or constants of %s; other releases lose one that is renamed", name)
+            .contains(pinned.split(" ", -1));
+      } else if (names.containsKey(name)) {
+        assertThat(names.get(name)).as("the arguments of " + name).isEqualTo(pinned);
+      } else {
+        assertThatThrownBy(() -> Compatibility.accept(name.replace("/library/", "/library/v2/")))
+            .as(name)
+            .hasMessageEndingWith("upgrade this client");
+      }
+    }
+  }
+
+  /** A request record counts as its positional components. */
+  private static String roles(Operation operation) {
+    return operation.parameters().stream()
+        .map(Operation.Parameter::role)
+        .flatMap(role ->
+            Collections.nCopies(
+                role == Operation.Role.VALUE ? Math.max(1, operation.positional()) : 1, role.name())
+                .stream())
+        .collect(Collectors.joining(" "));
   }
 }

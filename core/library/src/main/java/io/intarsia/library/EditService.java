@@ -4,6 +4,8 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -13,6 +15,7 @@ public interface EditService {
   int MAX_PARTS = 1024;
 
   /** Throws unless the user may add a version to an image now. */
+  @Remote(name = "edit-begin", needs = Permission.WRITE)
   void requireCheckIn(String name) throws IOException;
 
   /**
@@ -23,6 +26,7 @@ public interface EditService {
    * @param names their hexadecimal fingerprints
    * @param maxBytes no further part is sent once this size is reached
    */
+  @Remote(name = "edit-parts", needs = Permission.READ)
   void sendParts(
       List<String> versions, List<String> names, boolean areObjects, int maxBytes, OutputStream out)
       throws IOException;
@@ -33,6 +37,7 @@ public interface EditService {
    *
    * @param changes has one incremental disk. If that has grown, the new space counts as changed
    */
+  @Remote(name = "edit-finish", needs = Permission.WRITE)
   CheckInResult checkInChanges(GivenMachine changes, CheckInRequest request, Progress progress)
       throws IOException;
 }

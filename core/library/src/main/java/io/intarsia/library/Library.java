@@ -17,10 +17,12 @@ import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
+import io.intarsia.library.history.AccessRequest;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.history.OwnerRequest;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
@@ -36,6 +38,8 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.RepairResult;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import io.intarsia.library.scan.ContentScanner;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.scan.ScanResult;
@@ -84,6 +88,7 @@ public interface Library extends AutoCloseable {
   Path directory();
 
   /** The maximum size of a chunk, in bytes. */
+  @Remote(name = "chunk-size", needs = Permission.NONE)
   int chunkSize() throws IOException;
 
   /** Checks in the image that the request specifies as a new version. */
@@ -94,6 +99,7 @@ public interface Library extends AutoCloseable {
    *
    * @param request must not specify a file
    */
+  @Remote(name = "checkin", needs = Permission.WRITE)
   CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException;
 
@@ -112,10 +118,12 @@ public interface Library extends AutoCloseable {
    *
    * @param request must not specify a file or a format
    */
+  @Remote(name = "checkin-machine", needs = Permission.WRITE)
   CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
       throws IOException;
 
   /** Checks out a disk to the file in the request, or to {@code out} if the request has no file. */
+  @Remote(name = "checkout", needs = Permission.READ)
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
       throws IOException;
 
@@ -140,6 +148,7 @@ public interface Library extends AutoCloseable {
    * removed version after the disk is closed. Reading from a closed disk throws {@link
    * java.nio.channels.ClosedChannelException}.
    */
+  @Remote(name = "disk", needs = Permission.READ)
   ByteSource openDisk(ImageReference image, int disk) throws IOException;
 
   /**
@@ -156,21 +165,25 @@ public interface Library extends AutoCloseable {
    *
    * @throws LibraryException if the file was not kept
    */
+  @Remote(name = "file", needs = Permission.READ)
   ByteSource openFile(ImageReference image) throws IOException;
 
   /** Opens the file trees of all versions for thread-safe random access. */
   OpenTrees openTrees() throws IOException;
 
   /** Lists the images that have at least one version, sorted by name. */
+  @Remote(name = "list", needs = Permission.READ)
   List<ImageSummary> list() throws IOException;
 
   /**
    * Lists the versions of an image, oldest first, excluding removed ones. Their numbers ascend,
    * unless a push or pull has added an older version under a new number.
    */
+  @Remote(name = "versions", needs = Permission.READ)
   List<VersionSummary> versions(String name) throws IOException;
 
   /** Returns the summary of one image, as in {@link #list}. */
+  @Remote(name = "image", needs = Permission.READ)
   ImageSummary image(String name) throws IOException;
 
   /**
@@ -178,27 +191,33 @@ public interface Library extends AutoCloseable {
    *
    * @param name the image to list, or null for all images
    */
+  @Remote(name = "removed", needs = Permission.READ)
   List<VersionSummary> removed(@Nullable String name) throws IOException;
 
   /** Returns the details of a version, including its disks, partitions and file systems. */
+  @Remote(name = "show", needs = Permission.READ)
   VersionDetails show(ImageReference image) throws IOException;
 
   /** Returns the operating system and the installed packages of a version. */
+  @Remote(name = "software", needs = Permission.READ)
   InstalledSoftware software(ImageReference image) throws IOException;
 
   /**
    * Returns the hexadecimal SHA-256 of a disk's raw content. It is computed on first use and then
    * cached. Disks are numbered from 0.
    */
+  @Remote(name = "digest", needs = Permission.READ)
   String digest(ImageReference image, int disk, Progress progress) throws IOException;
 
   /**
    * Visits a file, or a directory followed by its entries and, if {@code recursive}, all
    * descendants.
    */
+  @Remote(name = "ls", needs = Permission.READ)
   void ls(PathReference path, boolean recursive, FileVisitor visitor) throws IOException;
 
   /** Writes a regular file's bytes; symbolic links are followed inside the image. */
+  @Remote(name = "cat", needs = Permission.READ)
   void cat(PathReference path, OutputStream out) throws IOException;
 
   /**
@@ -211,18 +230,21 @@ public interface Library extends AutoCloseable {
    * Lists the files that were added, removed or modified in {@code b} relative to {@code a}. The
    * result holds all their paths in memory.
    */
+  @Remote(name = "compare", needs = Permission.READ)
   Comparison compare(ImageReference a, ImageReference b) throws IOException;
 
   /**
    * Expands a path that may contain {@code *}, {@code ?} and {@code [...]}. The result is never
    * empty.
    */
+  @Remote(name = "expand", needs = Permission.READ)
   List<PathReference> expand(PathReference pattern) throws IOException;
 
   /**
    * Writes files and trees as a tar archive, with the same names as {@link #extract}. The result
    * lists what could not be preserved or written, including damaged files.
    */
+  @Remote(name = "tar", needs = Permission.READ)
   ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
       throws IOException;
 
@@ -230,14 +252,17 @@ public interface Library extends AutoCloseable {
    * Compares two files or directory trees, following symbolic links to reach them. All paths in the
    * result are expressed under the second path, even for files that exist only under the first.
    */
+  @Remote(name = "compare-paths", needs = Permission.READ)
   Comparison compare(PathReference a, PathReference b) throws IOException;
 
   /** Visits the files that differ between two versions, with a patch for each text file. */
+  @Remote(name = "patch", needs = Permission.READ)
   void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException;
 
   /**
    * Visits the differences between two files or directory trees, with a patch for each text file.
    */
+  @Remote(name = "patch-paths", needs = Permission.READ)
   void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException;
 
   /**
@@ -247,9 +272,11 @@ public interface Library extends AutoCloseable {
    *     default versions of all other images, and an empty list compares all default versions
    * @param bySystem whether to group versions by operating system
    */
+  @Remote(name = "similarity", needs = Permission.READ)
   List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem) throws IOException;
 
   /** Visits the files that match a query. */
+  @Remote(name = "search", needs = Permission.READ)
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
 
   /**
@@ -270,9 +297,11 @@ public interface Library extends AutoCloseable {
   List<ImageReference> searchVersions(String sha256) throws IOException;
 
   /** Lists the versions in the scope of a text query that are not fully indexed yet. */
+  @Remote(name = "unread-text", needs = Permission.READ)
   List<ImageReference> withUnreadText(SearchQuery query) throws IOException;
 
   /** Visits the matching packages of each version that satisfies all conditions of the query. */
+  @Remote(name = "search-packages", needs = Permission.READ)
   void searchPackages(PackageQuery query, PackageVisitor visitor) throws IOException;
 
   /**
@@ -281,6 +310,7 @@ public interface Library extends AutoCloseable {
    *
    * @param maxBytes the batch size; no further file is opened once this many bytes have been read
    */
+  @Remote(name = "index-text", needs = Permission.ADMINISTRATOR)
   TextIndexed indexText(long maxBytes, Progress progress) throws IOException;
 
   /**
@@ -305,50 +335,63 @@ public interface Library extends AutoCloseable {
    *
    * @param command the scanner's command; empty for a comparison with advisories
    */
+  @Remote(name = "scan-report", needs = Permission.NONE)
   void reportScan(String command, List<ScanOutcome> outcomes) throws IOException;
 
   /** Returns the derivation tree that contains a version, rooted at its oldest ancestor. */
+  @Remote(name = "provenance", needs = Permission.READ)
   ProvenanceNode provenance(ImageReference image) throws IOException;
 
   /** Lists the versions that a version is derived from, nearest first. */
+  @Remote(name = "ancestors", needs = Permission.READ)
   List<Ancestor> ancestors(ImageReference image) throws IOException;
 
   /** Lists the versions of other images that are directly derived from any version of an image. */
+  @Remote(name = "derived", needs = Permission.READ)
   List<VersionSummary> derived(String name) throws IOException;
 
   /** Lists the images whose parent image has a newer default version, sorted by name. */
+  @Remote(name = "outdated", needs = Permission.READ)
   List<OutdatedImage> outdated() throws IOException;
 
   /**
    * Pins the default version, to which the bare image name refers. Undoing a rollback instead ends
    * the pin that the rollback has set.
    */
+  @Remote(name = "set-default", needs = Permission.WRITE)
   void setDefault(String name, int version) throws IOException;
 
   /** Unpins the default version, so that the bare name refers to the newest version again. */
+  @Remote(name = "unset-default", needs = Permission.WRITE)
   void unsetDefault(String name) throws IOException;
 
   /** Renames an image. Its versions keep their numbers. */
+  @Remote(name = "rename", needs = Permission.OWNER)
   void rename(String oldName, String newName) throws IOException;
 
   /** Removes one version, unless it is protected. */
+  @Remote(name = "remove", needs = Permission.OWNER)
   RemoveResult remove(ImageReference version, boolean dryRun) throws IOException;
 
   /** Removes all versions except the newest {@code keep} and the default version. */
+  @Remote(name = "remove-but-last", needs = Permission.OWNER)
   RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException;
 
   /**
    * Removes the versions that a retention policy does not keep. A pinned default version is removed
    * only by {@link Retention#NOTHING}, which fails if any version is protected.
    */
+  @Remote(name = "remove-but", needs = Permission.OWNER)
   RemoveResult removeAllBut(String name, Retention stay, boolean dryRun) throws IOException;
 
   /**
    * Reports what garbage collection would free if the given versions were removed. Changes nothing.
    */
+  @Remote(name = "gc-without", needs = Permission.OWNER)
   GcResult gcWithout(String name, List<Integer> versions, Progress progress) throws IOException;
 
   /** Locks or unlocks an image. While it is locked, versions cannot be added or removed. */
+  @Remote(name = "lock", needs = Permission.WRITE)
   void setLocked(String name, boolean locked) throws IOException;
 
   /**
@@ -357,6 +400,7 @@ public interface Library extends AutoCloseable {
    * @param reason free text, or null
    * @param holderMayCommit whether the user of this library may still add versions
    */
+  @Remote(name = "lock-by", needs = Permission.WRITE)
   void lock(String name, @Nullable String reason, boolean holderMayCommit) throws IOException;
 
   /**
@@ -365,37 +409,48 @@ public interface Library extends AutoCloseable {
    *
    * @throws LibraryException if the store has accounts, and a grantee is unknown to it and its host
    */
-  void changeAccess(String name, List<AccessGrant> grants) throws IOException;
+  @Remote(name = "access-unknown", needs = Permission.OWNER, positional = 3)
+  void changeAccess(AccessRequest request) throws IOException;
 
-  /**
-   * Like {@link #changeAccess(String, List)}.
-   *
-   * @param allowUnknown whether to accept users and groups that do not exist yet
-   */
-  void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown) throws IOException;
+  /** Short for {@link #changeAccess(AccessRequest)}, with grantees that must exist. */
+  default void changeAccess(String name, List<AccessGrant> grants) throws IOException {
+    changeAccess(name, grants, false);
+  }
+
+  /** Short for {@link #changeAccess(AccessRequest)}. */
+  default void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown)
+      throws IOException {
+    changeAccess(new AccessRequest(name, grants, allowUnknown));
+  }
 
   /**
    * Transfers the ownership of an image to another user.
    *
    * @throws LibraryException if the store has accounts, and the user is unknown to it and its host
    */
-  void setOwner(String name, String owner) throws IOException;
+  @Remote(name = "set-owner-unknown", needs = Permission.OWNER, positional = 3)
+  void setOwner(OwnerRequest request) throws IOException;
 
-  /**
-   * Like {@link #setOwner(String, String)}.
-   *
-   * @param allowUnknown whether to accept a user who does not exist yet
-   */
-  void setOwner(String name, String owner, boolean allowUnknown) throws IOException;
+  /** Short for {@link #setOwner(OwnerRequest)}, with a user who must exist. */
+  default void setOwner(String name, String owner) throws IOException {
+    setOwner(name, owner, false);
+  }
+
+  /** Short for {@link #setOwner(OwnerRequest)}. */
+  default void setOwner(String name, String owner, boolean allowUnknown) throws IOException {
+    setOwner(new OwnerRequest(name, owner, allowUnknown));
+  }
 
   /**
    * Sets the description of an image.
    *
    * @param description null to remove it
    */
+  @Remote(name = "describe", needs = Permission.WRITE)
   void describe(String name, @Nullable String description) throws IOException;
 
   /** Adds, changes or removes labels of an image. */
+  @Remote(name = "label", needs = Permission.WRITE)
   void label(String name, List<ImageLabel> labels) throws IOException;
 
   /**
@@ -404,21 +459,25 @@ public interface Library extends AutoCloseable {
    * @param name the image to report on, even if all its versions are removed; null for all images
    * @param since the earliest time to include, or null
    */
+  @Remote(name = "log", needs = Permission.READ)
   List<LogEntry> log(@Nullable String name, @Nullable Instant since) throws IOException;
 
   /**
    * Indexes a stored version again with the current file system readers, and returns what they
    * recognize. The disk's content does not change.
    */
+  @Remote(name = "reindex", needs = Permission.WRITE)
   CheckInResult reindex(ImageReference image, Progress progress) throws IOException;
 
   /** Returns the store's totals: the number of images, versions and chunks, and their sizes. */
+  @Remote(name = "stats", needs = Permission.ADMINISTRATOR)
   LibraryStats stats() throws IOException;
 
   /**
    * Frees unreferenced data or, with {@code dryRun}, only reports how much would be freed. In a
    * cluster, or a store that has a mirror, it may {@linkplain GcResult#deferredBytes leave some}.
    */
+  @Remote(name = "gc", needs = Permission.ADMINISTRATOR)
   GcResult gc(boolean dryRun, Progress progress) throws IOException;
 
   /**
@@ -427,10 +486,12 @@ public interface Library extends AutoCloseable {
    * @param versions empty for the newest version of each image
    * @param dryRun only report the expected effect
    */
+  @Remote(name = "optimize", needs = Permission.ADMINISTRATOR)
   OptimizeResult optimize(List<ImageReference> versions, boolean dryRun, Progress progress)
       throws IOException;
 
   /** Verifies the store and records any damage. */
+  @Remote(name = "verify", needs = Permission.ADMINISTRATOR)
   VerifyResult verify(VerifyRequest request, Progress progress) throws IOException;
 
   /**
@@ -439,9 +500,11 @@ public interface Library extends AutoCloseable {
    *
    * @return the result; null if no collection was due or the user is not an administrator
    */
+  @Remote(name = "gc-if-due", needs = Permission.NONE)
   @Nullable GcResult gcIfDue(Progress progress) throws IOException;
 
   /** Returns the settings that can be changed after the store is created. */
+  @Remote(name = "settings", needs = Permission.ADMINISTRATOR)
   StoreSettings settings() throws IOException;
 
   /**

@@ -11,6 +11,8 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.transfer.Transfer;
@@ -49,6 +51,7 @@ public interface LibraryServices extends Library {
    * Streams a file or a tree to another host, which extracts it with {@link
    * io.intarsia.library.extract.ReceivedTree}.
    */
+  @Remote(name = "tree", needs = Permission.READ)
   void sendTree(PathReference path, OutputStream out, Progress progress) throws IOException;
 
   Coverage coverage();

@@ -3,7 +3,6 @@ package io.intarsia.library;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
@@ -44,6 +43,7 @@ import io.intarsia.library.extract.ExtractTar;
 import io.intarsia.library.extract.PlannedContents;
 import io.intarsia.library.extract.SentTree;
 import io.intarsia.library.guest.VersionTree;
+import io.intarsia.library.history.AccessRequest;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ChangeLog;
 import io.intarsia.library.history.DefaultChanges;
@@ -54,6 +54,7 @@ import io.intarsia.library.history.Lineage;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
+import io.intarsia.library.history.OwnerRequest;
 import io.intarsia.library.history.Provenance;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.history.RemoveResult;
@@ -734,25 +735,13 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
-  public void changeAccess(String name, List<AccessGrant> grants) throws IOException {
-    changeAccess(name, grants, false);
+  public void changeAccess(AccessRequest request) throws IOException {
+    workspaces.run(workspace -> new DetailChanges(workspace).changeAccess(request));
   }
 
   @Override
-  public void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown)
-      throws IOException {
-    workspaces.run(
-        workspace -> new DetailChanges(workspace).changeAccess(name, grants, allowUnknown));
-  }
-
-  @Override
-  public void setOwner(String name, String owner) throws IOException {
-    setOwner(name, owner, false);
-  }
-
-  @Override
-  public void setOwner(String name, String owner, boolean allowUnknown) throws IOException {
-    workspaces.run(workspace -> new DetailChanges(workspace).setOwner(name, owner, allowUnknown));
+  public void setOwner(OwnerRequest request) throws IOException {
+    workspaces.run(workspace -> new DetailChanges(workspace).setOwner(request));
   }
 
   @Override

@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,25 +134,31 @@ public final class LiveImages implements LiveService {
   }
 
   @Override
-  public void create(String name, ImageReference base, @Nullable Integer disk, @Nullable Long size)
-      throws IOException {
-    add(overlay -> records().create(name, base, disk, size, overlay));
+  public void create(CloneRequest request) throws IOException {
+    create(request.name(), request.base(), request.disk(), request.size(), request.durability());
   }
 
   @Override
-  public void createEmpty(String name, long size) throws IOException {
-    add(overlay -> records().createEmpty(name, size, overlay));
+  public void createEmpty(EmptyRequest request) throws IOException {
+    create(request.name(), null, null, request.size(), request.durability());
   }
 
-  @Override
-  public void createInCluster(
+  private void create(
       String name,
       @Nullable ImageReference base,
       @Nullable Integer disk,
       @Nullable Long size,
-      boolean isLocal)
+      @Nullable Durability durability)
       throws IOException {
-    add(overlay -> records().createInCluster(name, base, disk, size, isLocal, overlay));
+    add(overlay -> {
+      if (durability != null) {
+        records().createInCluster(name, base, disk, size, durability == Durability.LOCAL, overlay);
+      } else if (base == null) {
+        records().createEmpty(name, Objects.requireNonNull(size), overlay);
+      } else {
+        records().create(name, base, disk, size, overlay);
+      }
+    });
   }
 
   /** Writes the records of new live images on this host, and returns the first id. */
@@ -204,20 +211,16 @@ public final class LiveImages implements LiveService {
   }
 
   @Override
-  public void takeOver(String name) throws IOException {
-    if (records().host() != null) {
+  public void takeOver(TakeOverRequest request) throws IOException {
+    String name = request.name();
+    if (!request.force() && records().host() != null) {
       List<LiveRecord> disks = records().groupOf(records().find(name));
       if (new PlannedTakeover(library).tryMove(disks)) {
         return;
       }
       OtherHosts.requireNothingToCommit(records(), states.of(disks));
     }
-    takeOverUnasked(name, false);
-  }
-
-  @Override
-  public void forceTakeOver(String name) throws IOException {
-    takeOverUnasked(name, true);
+    takeOverUnasked(name, request.force());
   }
 
   private void takeOverUnasked(String name, boolean isForced) throws IOException {
@@ -563,13 +566,8 @@ public final class LiveImages implements LiveService {
   }
 
   @Override
-  public void discard(String name) throws IOException {
-    discard(name, null, false);
-  }
-
-  @Override
-  public void forceDiscard(String name) throws IOException {
-    discard(name, null, true);
+  public void discard(DiscardRequest request) throws IOException {
+    discard(request.name(), null, request.force());
   }
 
   /** Forces a discard if the live image still has the {@linkplain LiveState#mark mark} seen. */

@@ -16,6 +16,8 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.live.LiveService.DiscardRequest;
+import io.intarsia.live.LiveService.TakeOverRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +124,7 @@ class DiskGroupsTest {
     group();
     step(1);
     onFirst.commitPrivately(List.of("root"));
-    onSecond.forceTakeOver("data");
+    onSecond.takeOver(new TakeOverRequest("data", /* force= */ true));
     assertThat(stepsOnSecond()).containsExactly(1, 1);
   }
 
@@ -143,7 +145,8 @@ class DiskGroupsTest {
   void noDiskMovesUnlessAllCan() throws IOException {
     group();
     try (WritableDisk _ = onFirst.open("root")) {
-      assertThatThrownBy(() -> onSecond.forceTakeOver("data")).hasMessageContaining("is open");
+      assertThatThrownBy(() -> onSecond.takeOver(new TakeOverRequest("data", /* force= */ true)))
+          .hasMessageContaining("is open");
     }
     List<MovedDisk> part = List.of(new MovedDisk(second.liveRecords().find("root"), 0));
     assertThatThrownBy(() -> new Moves(second).moveHere(part, Move.HAND_OVER, () -> {}))
@@ -156,7 +159,7 @@ class DiskGroupsTest {
     group();
     step(1);
     store.loseHosts();
-    onSecond.forceDiscard("root");
+    onSecond.discard(new DiscardRequest("root", /* force= */ true));
     assertThat(onFirst.listHere())
         .extracting(LiveImage::name)
         .containsExactly("data", "root-first");
@@ -168,7 +171,7 @@ class DiskGroupsTest {
     onFirst.resize("root", 2 * BYTES);
     assertThat(onSecond.find("root").virtualBytes()).isEqualTo(2 * BYTES);
     assertThatThrownBy(() -> onFirst.resize("root", 2 * BYTES)).hasMessageContaining("already");
-    onSecond.forceTakeOver("root");
+    onSecond.takeOver(new TakeOverRequest("root", /* force= */ true));
     assertThat(onSecond.find("root").virtualBytes()).isEqualTo(2 * BYTES);
   }
 

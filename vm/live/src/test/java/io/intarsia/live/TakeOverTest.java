@@ -11,6 +11,8 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveService.DiscardRequest;
+import io.intarsia.live.LiveService.TakeOverRequest;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +104,7 @@ class TakeOverTest {
   @Test
   void theFormerHostDoesNotReportAMovedImageAsUnchanged() throws IOException {
     try (Hosts hosts = new Hosts(home)) {
-      hosts.onSecond.forceTakeOver("vm");
+      hosts.onSecond.takeOver(new TakeOverRequest("vm", /* force= */ true));
       assertThatThrownBy(() -> commit(hosts.onFirst, "vm"))
           .hasMessageContaining("host second")
           .hasMessageContaining("run the commit on that host");
@@ -133,7 +135,7 @@ class TakeOverTest {
           .hasMessageContaining("never committed");
       assertThatThrownBy(() -> hosts.onSecond.discard("new")).hasMessageContaining("host first");
       hosts.store.loseHosts();
-      hosts.onSecond.forceDiscard("new");
+      hosts.onSecond.discard(new DiscardRequest("new", /* force= */ true));
       assertThat(hosts.onFirst.list()).extracting(LiveImage::name).containsExactly("vm");
     }
   }
@@ -141,7 +143,7 @@ class TakeOverTest {
   @Test
   void keepsWritesThatAnOlderHostHasDiscarded() throws IOException {
     try (Hosts hosts = new Hosts(home)) {
-      hosts.onSecond.forceTakeOver("vm");
+      hosts.onSecond.takeOver(new TakeOverRequest("vm", /* force= */ true));
       try (WritableDisk disk = hosts.onSecond.open("vm")) {
         write(disk, 1);
         commit(hosts.onSecond, "vm");

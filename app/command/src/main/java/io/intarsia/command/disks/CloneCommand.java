@@ -12,7 +12,11 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
+import io.intarsia.live.LiveService.CloneRequest;
+import io.intarsia.live.LiveService.Durability;
+import io.intarsia.live.LiveService.EmptyRequest;
 import java.io.IOException;
+import java.util.Locale;
 
 public class CloneCommand extends LibraryCommand {
   protected final Argument<String> image =
@@ -92,17 +96,16 @@ public class CloneCommand extends LibraryCommand {
           empty.get()
               ? null
               : ChosenDisk.of(library, ImageReference.parse(image.get()), disk.orNull());
-      if (!durability.isAbsent()) {
-        images.createInCluster(
-            name(),
-            chosen == null ? null : chosen.image(),
-            chosen == null ? null : chosen.number(),
-            size.orNull(),
-            durability.get().equals("local"));
-      } else if (chosen == null) {
-        images.createEmpty(name(), size.get());
+      Durability chosenDurability =
+          durability.isAbsent()
+              ? null
+              : Durability.valueOf(durability.get().toUpperCase(Locale.ROOT));
+      if (chosen == null) {
+        images.createEmpty(new EmptyRequest(name(), size.get(), chosenDurability));
       } else {
-        images.create(name(), chosen.image(), chosen.number(), size.orNull());
+        images.create(
+            new CloneRequest(
+                name(), chosen.image(), chosen.number(), size.orNull(), chosenDurability));
       }
       return images.find(name());
     }

@@ -10,7 +10,9 @@ import io.intarsia.command.report.ImageText.GrantJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.history.AccessRequest;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.OwnerRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,12 +70,12 @@ public final class AccessCommand extends LibraryCommand {
     revoked.get().forEach(who -> changes.add(new AccessGrant(who, null)));
     changes.addAll(grants.get());
     if (!changes.isEmpty()) {
-      library.changeAccess(name.get(), changes, force.get());
+      library.changeAccess(new AccessRequest(name.get(), changes, force.get()));
     }
     // Read this first: after a change of owner, the image may be invisible to this user.
     ImageSummary image = library.image(name.get());
     if (!owner.isAbsent()) {
-      library.setOwner(name.get(), owner.get(), force.get());
+      library.setOwner(new OwnerRequest(name.get(), owner.get(), force.get()));
     }
     String currentOwner = owner.orElse(image.owner());
     printResult(

@@ -15,6 +15,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
+import io.intarsia.live.LiveService.TakeOverRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,11 +55,7 @@ public final class TakeOverCommand extends LibraryCommand {
       // Otherwise the other host commits its writes, or the takeover is refused.
       boolean mayLeaveWrites = force.get() || old.gone();
       try {
-        if (force.get()) {
-          images.forceTakeOver(live.get());
-        } else {
-          images.takeOver(live.get());
-        }
+        images.takeOver(new TakeOverRequest(live.get(), force.get()));
       } catch (LibraryException e) {
         if (old.gone() && old.base() == null && old.committedAt() == null) {
           nameBackup(library, old, null); // nothing else is left of this disk

@@ -10,6 +10,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
+import io.intarsia.live.LiveService.DiscardRequest;
 import io.intarsia.live.MirrorBases;
 import java.io.IOException;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class DiscardCommand extends LibraryCommand {
     try (LiveService images = here == null ? LiveService.of(library) : new LiveImages(here)) {
       if (force.get()) {
         List<LiveImage> before = images.list();
-        images.forceDiscard(live.get());
+        images.discard(new DiscardRequest(live.get(), /* force= */ true));
         LeftBehind.report(program, live.get(), before, images.list());
       } else {
         images.discard(live.get());

@@ -2,6 +2,8 @@ package io.intarsia.remote.account;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public interface AccountService extends AutoCloseable {
 
   /** All accounts, sorted by name, for administrators; otherwise the caller's own. */
+  @Remote(name = "users", needs = Permission.READ)
   List<Account> accounts() throws IOException;
 
   /**
@@ -22,6 +25,7 @@ public interface AccountService extends AutoCloseable {
    * @throws LibraryException if the name is taken or invalid, or the password is too short
    * @throws NotAllowedException if the caller is not an administrator
    */
+  @Remote(name = "user-add", needs = Permission.ADMINISTRATOR)
   void addAccount(Account account, @Nullable String password) throws IOException;
 
   /**
@@ -30,6 +34,7 @@ public interface AccountService extends AutoCloseable {
    * @throws LibraryException if the account does not exist, or no administrator would remain
    * @throws NotAllowedException if the caller is not an administrator
    */
+  @Remote(name = "user-change", needs = Permission.ADMINISTRATOR)
   void changeAccount(Account account) throws IOException;
 
   /**
@@ -38,6 +43,7 @@ public interface AccountService extends AutoCloseable {
    * @throws LibraryException if the account does not exist, or no administrator would remain
    * @throws NotAllowedException if the caller is not an administrator
    */
+  @Remote(name = "user-remove", needs = Permission.ADMINISTRATOR)
   void removeAccount(String name) throws IOException;
 
   /**
@@ -47,9 +53,11 @@ public interface AccountService extends AutoCloseable {
    * @throws LibraryException if the current password is incorrect or the new one is too short
    * @throws NotAllowedException if the account belongs to another user
    */
+  @Remote(name = "user-password", needs = Permission.ADMINISTRATOR)
   void setPassword(String name, @Nullable String current, String password) throws IOException;
 
   /** All tokens for administrators, otherwise the caller's own; newest first. */
+  @Remote(name = "tokens", needs = Permission.NONE)
   List<AccessToken> tokens() throws IOException;
 
   /**
@@ -58,6 +66,7 @@ public interface AccountService extends AutoCloseable {
    * @throws LibraryException if the user has no account, or too many tokens
    * @throws NotAllowedException if it is for another user
    */
+  @Remote(name = "token-create", needs = Permission.ADMINISTRATOR)
   NewToken createToken(TokenRequest request) throws IOException;
 
   /**
@@ -65,6 +74,7 @@ public interface AccountService extends AutoCloseable {
    *
    * @throws LibraryException if the user has no token with this ID
    */
+  @Remote(name = "token-revoke", needs = Permission.ADMINISTRATOR)
   void revokeToken(String id) throws IOException;
 
   @Override

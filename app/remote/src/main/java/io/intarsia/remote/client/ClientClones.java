@@ -20,7 +20,6 @@ import io.intarsia.live.UnsentChanges;
 import io.intarsia.remote.protocol.Operations;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,18 +112,7 @@ public final class ClientClones implements InvocationHandler {
 
   private @Nullable Object forward(Method method, @Nullable Object[] arguments) throws IOException {
     shown.clear();
-    try {
-      return method.invoke(server, arguments);
-    } catch (InvocationTargetException e) {
-      switch (e.getCause()) {
-        case IOException io -> throw io;
-        case RuntimeException unchecked -> throw unchecked;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(e);
-      }
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
+    return Operations.invoke(method, server, arguments);
   }
 
   /** {@code version} is a reference or the id of a live image's base. */

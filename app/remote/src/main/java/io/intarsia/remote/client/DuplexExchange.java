@@ -1,7 +1,6 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkOutputStream;
-import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,11 +32,11 @@ final class DuplexExchange implements Exchange {
    *
    * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
-  static DuplexExchange begin(StallDetector stalls, Operation operation) throws IOException {
+  static DuplexExchange begin(StallDetector stalls, String path) throws IOException {
     Connections connections = stalls.connections();
     Connection connection = connections.take(stalls.forCall());
     try {
-      connection.out().write(RequestHead.of(connections, operation, "Transfer-Encoding: chunked"));
+      connection.out().write(RequestHead.of(connections, path, "Transfer-Encoding: chunked"));
       return new DuplexExchange(connections, connection);
     } catch (IOException | RuntimeException e) {
       connection.close();

@@ -1,6 +1,5 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
 
@@ -12,10 +11,10 @@ interface Exchange extends AutoCloseable {
    *
    * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
-  static Exchange begin(StallDetector stalls, Operation operation) throws IOException {
+  static Exchange begin(StallDetector stalls, String path) throws IOException {
     return stalls.connections().access().address().isHttp()
-        ? new ResumableExchange(stalls, operation)
-        : DuplexExchange.begin(stalls, operation);
+        ? new ResumableExchange(stalls, path)
+        : DuplexExchange.begin(stalls, path);
   }
 
   Wire wire();

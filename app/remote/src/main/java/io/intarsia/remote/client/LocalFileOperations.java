@@ -24,14 +24,12 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.VersionDetails;
-import io.intarsia.remote.protocol.Operation;
 import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -65,10 +63,7 @@ final class LocalFileOperations {
       return new RemoteCheckIn(library.proxy(), library.access().address(), scratch)
           .run(request, progress);
     }
-    return (CheckInResult)
-        Objects.requireNonNull(
-            library.call(
-                Operation.CHECKIN, GivenImage.of(request), request.withoutPaths(), progress));
+    return library.proxy().checkIn(GivenImage.of(request), request.withoutPaths(), progress);
   }
 
   /** Reads the disks from the server and writes local files. */
@@ -111,13 +106,13 @@ final class LocalFileOperations {
 
   /** Writes the files locally as they arrive. */
   ExtractResult extract(PathReference path, Path directory, Progress progress) throws IOException {
-    try (InputStream tree = library.read(Operation.TREE, path, progress)) {
+    try (InputStream tree = library.readTree(path, progress)) {
       return ReceivedTree.extract(tree, directory, Progress.none());
     }
   }
 
   private VersionDetails show(ImageReference image) throws IOException {
-    return (VersionDetails) Objects.requireNonNull(library.call(Operation.SHOW, image));
+    return library.proxy().show(image);
   }
 
   /** The disks of a version, each on a connection of its own. */
@@ -142,7 +137,7 @@ final class LocalFileOperations {
 
     @Override
     public ByteSource open(int number) throws IOException {
-      return (ByteSource) Objects.requireNonNull(library.call(Operation.DISK, image, number));
+      return library.proxy().openDisk(image, number);
     }
   }
 }

@@ -6,13 +6,16 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.protocol.CallWarnings;
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.OfferedFiles;
 import io.intarsia.remote.protocol.OfferedMachine;
 import io.intarsia.remote.protocol.Operation;
+import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RemoteFiles;
+import io.intarsia.remote.protocol.Request;
 import io.intarsia.remote.protocol.SentData;
 import io.intarsia.remote.protocol.Wire;
 import java.io.BufferedInputStream;
@@ -20,7 +23,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.SocketException;
@@ -39,9 +41,8 @@ final class RemoteCall {
 
   private final StallDetector stalls;
   private final Operation operation;
-  private final @Nullable Object[] arguments;
+  private final Request request;
   private final Set<String> damages;
-  private final List<@Nullable Object> sent = new ArrayList<>();
   private Progress progress = Progress.none();
   private OutputStream output = OutputStream.nullOutputStream();
   private @Nullable InputStream input;
@@ -54,19 +55,16 @@ final class RemoteCall {
   private boolean wasRefused;
 
   RemoteCall(
-      StallDetector stalls,
-      Operation operation,
-      @Nullable Object[] arguments,
-      Set<String> damages) {
+      StallDetector stalls, Operation operation, @Nullable Object[] arguments, Set<String> damages)
+      throws IOException {
     this.stalls = stalls;
     this.operation = operation;
-    this.arguments = arguments;
     this.damages = damages;
+    this.request = new Request(operation, bind(arguments));
   }
 
   @Nullable Object run() throws IOException {
-    bind();
-    Exchange exchange = Exchange.begin(stalls, operation);
+    Exchange exchange = Exchange.begin(stalls, request.path());
     boolean isOpen = false;
     try (OfferedFiles _ = sendRequest(exchange)) {
       if (operation.opensDisk()) {
@@ -89,7 +87,9 @@ final class RemoteCall {
     }
   }
 
-  private void bind() throws IOException {
+  /** Keeps the arguments that have a role in the call, and returns the plain values. */
+  private List<@Nullable Object> bind(@Nullable Object[] arguments) throws IOException {
+    List<@Nullable Object> sent = new ArrayList<>();
     List<Operation.Parameter> parameters = operation.parameters();
     for (int i = 0; i < parameters.size(); i++) {
       Operation.Parameter parameter = parameters.get(i);
@@ -108,6 +108,7 @@ final class RemoteCall {
         }
       }
     }
+    return sent;
   }
 
   /** The single abstract method of a visitor interface. */
@@ -134,7 +135,7 @@ final class RemoteCall {
 
   private @Nullable OfferedFiles writeRequest(Exchange exchange) throws IOException {
     Wire wire = exchange.wire();
-    wire.send(Protocol.CALL, sent);
+    request.send(wire);
     if (input != null) {
       SentData.send(input, wire);
     }
@@ -200,8 +201,7 @@ final class RemoteCall {
 
   /** Makes the call and returns its output as a stream. */
   InputStream read() throws IOException {
-    bind();
-    Exchange exchange = Exchange.begin(stalls, operation);
+    Exchange exchange = Exchange.begin(stalls, request.path());
     try {
       writeRequest(exchange);
       return new BufferedInputStream(new Data(exchange), BUFFER_BYTES);
@@ -248,6 +248,10 @@ final class RemoteCall {
   private IOException failure(Exchange exchange) throws IOException {
     Failure failure = (Failure) Objects.requireNonNull(exchange.wire().value(Failure.class));
     wasRefused = true;
+    String option = request.newOption();
+    if (option != null && exchange.head().isOfOlderVersion()) {
+      return Compatibility.unknownOption(option);
+    }
     // A call that waited in the server's queue has had WORKING messages, and so the status 200.
     if (exchange.head().isBusy() || (failure.kind() == Failure.Kind.BUSY && !hasOutput)) {
       return TransientException.busy(failure.message(), exchange.head().retryAfter());
@@ -270,16 +274,6 @@ final class RemoteCall {
 
   private void item(Wire wire) throws IOException {
     Method method = Objects.requireNonNull(visit);
-    try {
-      method.invoke(visitor, wire.values(method.getGenericParameterTypes()));
-    } catch (InvocationTargetException e) {
-      switch (e.getCause()) {
-        case IOException io -> throw io;
-        case RuntimeException unchecked -> throw unchecked;
-        case null, default -> throw new IllegalStateException(e);
-      }
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
+    Operations.invoke(method, visitor, wire.values(method.getGenericParameterTypes()));
   }
 }

@@ -10,6 +10,7 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
@@ -29,7 +30,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +37,6 @@ import org.jspecify.annotations.Nullable;
  * local files are in {@link LocalFileOperations}. All other methods fail with an explanation.
  */
 public final class RemoteLibrary implements InvocationHandler {
-  /** The interfaces that a method can return, whose own methods are also called remotely. */
-  private static final Set<Class<?>> SERVICES =
-      Operations.all().stream()
-          .map(Operation::service)
-          .filter(service -> !Library.class.isAssignableFrom(service))
-          .collect(Collectors.toUnmodifiableSet());
-
   private final Connections connections;
   private final StallDetector stalls;
   private final LocalFileOperations localOperations;
@@ -94,7 +87,7 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == Object.class) {
       return method.invoke(this, arguments);
     }
-    if (SERVICES.contains(method.getReturnType())) {
+    if (Operations.returnsService(method)) {
       return Operations.proxy(method.getReturnType(), this);
     }
     if (method.getName().equals("remote") && arguments[0] instanceof Class<?> service) {
@@ -112,7 +105,7 @@ public final class RemoteLibrary implements InvocationHandler {
         throw e.getCause() == null ? e : e.getCause();
       }
     }
-    Operation operation = Operations.of(method);
+    Operation operation = method.isDefault() ? null : Operations.of(method);
     if (operation != null) {
       return arguments.length > 0 && arguments[0] instanceof GivenMachine machine
           ? checkIn(operation, machine, arguments)
@@ -138,7 +131,8 @@ public final class RemoteLibrary implements InvocationHandler {
     }
   }
 
-  @Nullable Object call(Operation operation, @Nullable Object... arguments) throws IOException {
+  private @Nullable Object call(Operation operation, @Nullable Object... arguments)
+      throws IOException {
     if (operation.opensDisk()) {
       return reconnecting(operation, arguments);
     }
@@ -149,7 +143,7 @@ public final class RemoteLibrary implements InvocationHandler {
           ? call.run()
           : Retries.whileBusy(call);
     } finally {
-      DebugLog.event("remote call {} ended after {}", operation, DebugLog.since(startNanos));
+      DebugLog.event("remote call {} ended after {}", operation.name(), DebugLog.since(startNanos));
     }
   }
 
@@ -181,17 +175,19 @@ public final class RemoteLibrary implements InvocationHandler {
     return new RemoteCall(stalls, operation, arguments, damages).run();
   }
 
-  /**
-   * Calls an operation that writes bytes, and returns them as a stream. The arguments omit the
-   * output stream.
-   */
-  InputStream read(Operation operation, Object path, Progress progress) throws IOException {
-    return new RemoteCall(
-            stalls,
-            operation,
-            new Object[] {path, OutputStream.nullOutputStream(), progress},
-            damages)
-        .read();
+  /** Calls {@link LibraryServices#sendTree}, and returns its output as a stream. */
+  InputStream readTree(PathReference path, Progress progress) throws IOException {
+    Method sendTree;
+    try {
+      sendTree =
+          LibraryServices.class.getMethod(
+              "sendTree", PathReference.class, OutputStream.class, Progress.class);
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError(e.getMessage(), e);
+    }
+    Operation operation = Objects.requireNonNull(Operations.of(sendTree));
+    Object[] arguments = {path, OutputStream.nullOutputStream(), progress};
+    return new RemoteCall(stalls, operation, arguments, damages).read();
   }
 
   private static @Nullable Method localMethod(Method method) {

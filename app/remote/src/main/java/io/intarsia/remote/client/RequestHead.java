@@ -1,7 +1,5 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.remote.protocol.Compatibility;
-import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.nio.charset.StandardCharsets;
 
@@ -14,13 +12,13 @@ final class RequestHead {
    *
    * @param more additional headers, which must specify the body's length or framing
    */
-  static byte[] of(Connections connections, Operation operation, String... more) {
+  static byte[] of(Connections connections, String path, String... more) {
     ServerAccess access = connections.access();
     ServerAddress address = access.address();
     StringBuilder head = new StringBuilder();
     head.append("POST ")
         .append(access.target())
-        .append(Compatibility.path(operation))
+        .append(path)
         .append(" HTTP/1.1\r\nHost: ")
         .append(address.authority())
         .append(access.proxyHeaders());

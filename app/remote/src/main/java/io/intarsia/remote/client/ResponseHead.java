@@ -68,8 +68,13 @@ record ResponseHead(int status, Map<String, String> headers) {
     return line.toString().strip();
   }
 
+  boolean isOfOlderVersion() {
+    String protocol = headers.get(Protocol.VERSION_HEADER.toLowerCase(Locale.ROOT));
+    return protocol != null && !protocol.equals(Integer.toString(Compatibility.VERSION));
+  }
+
   /**
-   * Checks that the response comes from an Intarsia server with the same protocol version.
+   * Checks that the response comes from an Intarsia server with a known protocol version.
    *
    * @throws LibraryException describing what responded instead
    */
@@ -113,7 +118,8 @@ record ResponseHead(int status, Map<String, String> headers) {
                   + address
                   + " timed out reading the request"
                   + code
-                  + ": raise its timeout (client_body_timeout in nginx, RequestReadTimeout in Apache)");
+                  + ": raise its timeout (client_body_timeout in nginx, RequestReadTimeout in"
+                  + " Apache)");
       default ->
           new LibraryException(
               location == null

@@ -3,7 +3,6 @@ package io.intarsia.remote.client;
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.RoundTrip;
 import io.intarsia.remote.protocol.Wire;
 import java.io.ByteArrayInputStream;
@@ -26,7 +25,7 @@ final class ResumableExchange implements Exchange {
 
   private final StallDetector stalls;
   private final Connections connections;
-  private final Operation operation;
+  private final String path;
   private final String call = UUID.randomUUID().toString();
   private final ByteArrayOutputStream pendingOutput = new ByteArrayOutputStream();
   private final Wire wire = new Wire(new FromServer(), new ToServer(), Long.MAX_VALUE);
@@ -42,10 +41,10 @@ final class ResumableExchange implements Exchange {
   /** Whether the server has nothing more to send. */
   private boolean isFinished;
 
-  ResumableExchange(StallDetector stalls, Operation operation) {
+  ResumableExchange(StallDetector stalls, String path) {
     this.stalls = stalls;
     this.connections = stalls.connections();
-    this.operation = operation;
+    this.path = path;
     wire.compressWhen(() -> head != null && head.acceptsZstd());
   }
 
@@ -158,7 +157,7 @@ final class ResumableExchange implements Exchange {
       out.write(
           RequestHead.of(
               connections,
-              operation,
+              path,
               RoundTrip.HEADER + ": " + roundTrip,
               "Content-Length: " + body.length));
       out.write(body);

@@ -1,47 +1,33 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.transfer.Offer;
-import io.intarsia.packages.InstalledSoftware;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which clients and servers work together. A client speaks only {@link #VERSION}, and a
- * server also the version before it. The version is in a call's path, so that a server never runs a
- * call that it might misread.
+ * Decides which clients and servers work together. The version is in a call's path, so that a
+ * server never runs a call that it might misread. A client uses the lowest version that can express
+ * the call.
  */
 public final class Compatibility {
-  /** Raise it when a server of the last release could misread a call. */
-  public static final int VERSION = 2;
+  /** Servers of this version refuse the options that they do not know. */
+  public static final int VERSION = 3;
+
+  /** Servers of this version, as in release 0.9.0, ignore them; see {@link Version2}. */
+  private static final int OLDEST = 2;
 
   /** The start of every call's path. */
   public static final String PREFIX = "/library/";
 
-  /** Version 1, which release 0.8.0 speaks, has no number in its paths. */
+  /** Version 1 has no number in its paths. */
   private static final Pattern PATH = Pattern.compile(PREFIX + "(?:v([1-9][0-9]{0,5})/)?(.*)");
 
-  /** Clients of version 1 require this header in responses, and send it since 0.3.0. */
-  public static final String WORKING_HEADER = "Intarsia-Working";
-
-  /** Clients of version 1 that lack this header would leave libraries out of their scans. */
-  private static final String ORIGINS_HEADER = "Intarsia-Origins";
-
-  private static final Set<Operation> WITH_ORIGINS =
-      Set.of(Operation.SOFTWARE, Operation.QUICK_SOFTWARE, Operation.SEARCH_PACKAGES);
-
-  /** Without these keys, clients of version 1 take the server for an outdated one. */
-  private static final Map<Class<?>, String> FLAGS =
-      Map.of(InstalledSoftware.class, "hasOrigins", Offer.class, "exactBases");
+  private static final int MAX_NAME = 64;
 
   private Compatibility() {}
 
-  public static String path(Operation operation) {
-    return PREFIX + "v" + VERSION + "/" + operation.wireName();
+  static String path(Operation operation, boolean hasNewOption) {
+    return PREFIX + "v" + (hasNewOption ? VERSION : OLDEST) + "/" + operation.name();
   }
 
   /**
@@ -50,9 +36,9 @@ public final class Compatibility {
    * @param version the value of {@link Protocol#VERSION_HEADER}
    */
   public static void requireServer(String version, String address) throws LibraryException {
-    if (!version.equals(Integer.toString(VERSION))) {
-      boolean isNewer = version.matches("[0-9]{1,6}") && Integer.parseInt(version) > VERSION;
-      throw isNewer ? oldClient() : oldServer("the server at " + address);
+    int number = version.matches("[0-9]{1,6}") ? Integer.parseInt(version) : 0;
+    if (number < OLDEST || number > VERSION) {
+      throw number > VERSION ? oldClient() : oldServer("the server at " + address);
     }
   }
 
@@ -60,6 +46,12 @@ public final class Compatibility {
   public static LibraryException unknownPath(String address) {
     return new LibraryException(
         oldServer("the server at " + address).getMessage() + ", or check the URL (HTTP 404)");
+  }
+
+  public static LibraryException unknownOption(String name) {
+    String shown = name.length() > MAX_NAME ? name.substring(0, MAX_NAME) + "..." : name;
+    return new LibraryException(
+        "the server does not know the option '" + shown + "'; upgrade the server");
   }
 
   /** The version in which the server answers a request for this path, or refuses it. */
@@ -72,34 +64,23 @@ public final class Compatibility {
    *
    * @throws LibraryException that says which side to upgrade
    */
-  public static Operation accept(String path, Predicate<String> hasHeader) throws LibraryException {
+  public static Operation accept(String path) throws LibraryException {
     Matcher parts = PATH.matcher(path);
     int version = version(parts);
-    String name = parts.matches() ? parts.group(2) : "";
-    Operation operation =
-        Operations.named(version == 1 && name.equals("remove-but-v2") ? "remove-but" : name);
-    if (version > VERSION || (version == VERSION && operation == null)) {
-      throw oldServer("the server");
-    }
-    if (operation == null || (version < VERSION && !isCurrentEnough(operation, hasHeader))) {
+    if (version < OLDEST) {
       throw oldClient();
+    }
+    Operation operation = Operations.named(parts.group(2));
+    if (version > VERSION || operation == null) {
+      throw version == OLDEST && Version2.isRetired(parts.group(2))
+          ? oldClient()
+          : oldServer("the server");
     }
     return operation;
   }
 
   private static int version(Matcher path) {
     return path.matches() && path.group(1) != null ? Integer.parseInt(path.group(1)) : 1;
-  }
-
-  /** All releases up to 0.8.0 speak version 1, and only their headers tell them apart. */
-  private static boolean isCurrentEnough(Operation operation, Predicate<String> hasHeader) {
-    return hasHeader.test(WORKING_HEADER)
-        && (hasHeader.test(ORIGINS_HEADER) || !WITH_ORIGINS.contains(operation));
-  }
-
-  /** The key that is sent as true with each record of this type, if there is one. */
-  static @Nullable String flag(Class<?> type) {
-    return FLAGS.get(type);
   }
 
   private static LibraryException oldServer(String server) {

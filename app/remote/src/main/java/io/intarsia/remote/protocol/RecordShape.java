@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -42,40 +43,82 @@ final class RecordShape {
 
   void write(JsonGenerator out, Record value) throws IOException {
     out.writeStartObject();
-    for (RecordComponent component : components) {
-      out.writeName(component.getName());
-      Values.write(out, component(component, value));
-    }
-    String flag = Compatibility.flag(value.getClass());
-    if (flag != null) {
-      out.writeBooleanProperty(flag, true);
+    for (int i = 0; i < components.length; i++) {
+      out.writeName(components[i].getName());
+      Values.write(out, component(value, i));
     }
     out.writeEndObject();
   }
 
-  private static @Nullable Object component(RecordComponent component, Record value) {
+  @Nullable Object component(Record value, int index) {
     try {
-      return component.getAccessor().invoke(value);
+      return components[index].getAccessor().invoke(value);
     } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(component.toString(), e);
+      throw new IllegalStateException(components[index].toString(), e);
     }
   }
 
-  /** Reads an object after its opening brace. Unknown keys are skipped. */
-  Object read(JsonParser in) throws IOException {
+  /**
+   * The components from this index on that differ from what a reader assumes if they are missing.
+   */
+  Map<String, @Nullable Object> given(Record value, int from) {
+    Map<String, @Nullable Object> given = new LinkedHashMap<>();
+    for (int i = from; i < components.length; i++) {
+      Object component = component(value, i);
+      if (component != null && !component.equals(Values.missing(type(i)))) {
+        given.put(components[i].getName(), component);
+      }
+    }
+    return given;
+  }
+
+  /** Reads an object after its opening brace. */
+  Object read(JsonParser in, Values reader) throws IOException {
+    @Nullable Object[] values = defaults();
+    readKeys(in, reader, values);
+    return complete(values);
+  }
+
+  /** Reads the rest of an array: the first components, and perhaps an object with others. */
+  Object readRequest(JsonParser in, int positional) throws IOException {
+    @Nullable Object[] values = defaults();
+    for (int i = 0; i < positional; i++) {
+      values[i] = Values.STRICT.read(in, type(i));
+    }
+    if (in.nextToken() == JsonToken.START_OBJECT) {
+      readKeys(in, Values.STRICT, values);
+      in.nextToken();
+    }
+    if (in.currentToken() != JsonToken.END_ARRAY) {
+      throw new MalformedMessageException("protocol error: too many arguments");
+    }
+    return complete(values);
+  }
+
+  private @Nullable Object[] defaults() {
     @Nullable Object[] values = new @Nullable Object[components.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = Values.missing(type(i));
     }
+    return values;
+  }
+
+  private void readKeys(JsonParser in, Values reader, @Nullable Object[] values)
+      throws IOException {
     while (in.nextToken() != JsonToken.END_OBJECT) {
       int i = indexOf(in.currentName());
-      if (i < 0) {
+      if (i >= 0) {
+        values[i] = reader.read(in, type(i));
+      } else if (reader == Values.STRICT) {
+        throw Compatibility.unknownOption(in.currentName());
+      } else {
         in.nextToken();
         in.skipChildren();
-      } else {
-        values[i] = Values.read(in, type(i));
       }
     }
+  }
+
+  private Object complete(@Nullable Object[] values) throws IOException {
     for (int i = 0; i < values.length; i++) {
       if (values[i] == null && !isNullable(i)) {
         throw new MalformedMessageException("missing JSON field '" + components[i].getName() + "'");

@@ -29,8 +29,11 @@ import tools.jackson.core.JsonToken;
  *
  * <p>A missing component is null, zero or empty, because the peer may be older.
  */
-final class Values {
-  private Values() {}
+enum Values {
+  /** Skips the keys that a record lacks, because the writer may be newer. */
+  LENIENT,
+  /** Refuses them, as a server must. */
+  STRICT;
 
   static void write(JsonGenerator out, @Nullable Object value) throws IOException {
     switch (value) {
@@ -72,12 +75,12 @@ final class Values {
    *
    * @throws MalformedMessageException if it does not have this type
    */
-  static @Nullable Object read(JsonParser in, Type type) throws IOException {
+  @Nullable Object read(JsonParser in, Type type) throws IOException {
     in.nextToken();
     return readCurrent(in, type);
   }
 
-  static @Nullable Object readCurrent(JsonParser in, Type type) throws IOException {
+  @Nullable Object readCurrent(JsonParser in, Type type) throws IOException {
     JsonToken token = in.currentToken();
     if (token == JsonToken.VALUE_NULL) {
       return missing(type);
@@ -93,7 +96,7 @@ final class Values {
     }
     if (plain.isRecord() && plain != ImageReference.class) {
       require(in, token == JsonToken.START_OBJECT, type);
-      return RecordShape.of(plain).read(in);
+      return RecordShape.of(plain).read(in, this);
     }
     if (plain == boolean.class || plain == Boolean.class) {
       require(in, token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE, type);
@@ -102,11 +105,11 @@ final class Values {
     return isNumber(plain) ? readNumber(in, plain) : readText(in, plain);
   }
 
-  private static ProvenanceNode readProvenance(JsonParser in) throws IOException {
+  private ProvenanceNode readProvenance(JsonParser in) throws IOException {
     require(in, in.currentToken() == JsonToken.START_ARRAY, ProvenanceNode.class);
     List<FlatProvenance> nodes = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
-      nodes.add((FlatProvenance) RecordShape.of(FlatProvenance.class).read(in));
+      nodes.add((FlatProvenance) RecordShape.of(FlatProvenance.class).read(in, this));
     }
     return FlatProvenance.tree(nodes);
   }
@@ -133,7 +136,7 @@ final class Values {
     return in.getLongValue();
   }
 
-  private static Object readText(JsonParser in, Class<?> type) throws IOException {
+  private Object readText(JsonParser in, Class<?> type) throws IOException {
     require(in, in.currentToken() == JsonToken.VALUE_STRING, type);
     if (type == byte[].class) {
       return in.getBinaryValue();
@@ -160,12 +163,15 @@ final class Values {
         return constant;
       }
     }
+    if (type.isEnum() && this == STRICT) {
+      throw Compatibility.unknownOption(text);
+    }
     // This includes paths: a peer must not name files on another host.
     throw new MalformedMessageException(
         "values of type " + type.getSimpleName() + " cannot be sent");
   }
 
-  private static Object readGeneric(JsonParser in, ParameterizedType type) throws IOException {
+  private Object readGeneric(JsonParser in, ParameterizedType type) throws IOException {
     Type[] parameters = type.getActualTypeArguments();
     if (type.getRawType() == Map.class) {
       require(in, in.currentToken() == JsonToken.START_OBJECT, type);
@@ -185,7 +191,7 @@ final class Values {
     return elements;
   }
 
-  private static void require(JsonParser in, boolean condition, Type type) throws IOException {
+  static void require(JsonParser in, boolean condition, Type type) throws IOException {
     if (!condition) {
       throw new MalformedMessageException(
           "protocol error: expected " + type.getTypeName() + ", got " + in.currentToken());

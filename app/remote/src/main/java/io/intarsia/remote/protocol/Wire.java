@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.store.frame.FrameCodec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class Wire {
   private final LineInput in;
   private final OutputStream out;
   private @Nullable JsonParser message;
+  private Values reader = Values.LENIENT;
   private boolean used;
   private BooleanSupplier compresses = () -> false;
   private boolean isCompressed;
@@ -160,38 +162,41 @@ public final class Wire {
     }
   }
 
+  /** Makes an unknown key in any later message an error. */
+  public void refuseUnknownKeys() {
+    reader = Values.STRICT;
+  }
+
   /** The value of the message that {@link #next} returned last. */
   public @Nullable Object value(Type type) throws IOException {
-    JsonParser line = message;
-    if (line == null) {
-      throw new IllegalStateException("no message was received");
-    }
-    try {
-      return Values.read(line, type);
-    } catch (JacksonException e) {
-      throw failure(e);
-    }
+    return parse(line -> new @Nullable Object[] {reader.read(line, type)})[0];
   }
 
   /** Values of several types, as the elements of an array. */
   public @Nullable Object[] values(Type... types) throws IOException {
-    JsonParser line = message;
-    if (line == null) {
-      throw new IllegalStateException("no message was received");
-    }
-    try {
+    return parse(line -> {
       if (line.nextToken() != JsonToken.START_ARRAY) {
         throw new MalformedMessageException("protocol error: expected a JSON array");
       }
       @Nullable Object[] values = new @Nullable Object[types.length];
       for (int i = 0; i < types.length; i++) {
-        values[i] = Values.read(line, types[i]);
+        values[i] = reader.read(line, types[i]);
       }
       if (line.nextToken() != JsonToken.END_ARRAY) {
         throw new MalformedMessageException(
             "protocol error: more than " + types.length + " values");
       }
       return values;
+    });
+  }
+
+  @Nullable Object[] parse(IoFunction<JsonParser, @Nullable Object[]> parser) throws IOException {
+    JsonParser line = message;
+    if (line == null) {
+      throw new IllegalStateException("no message was received");
+    }
+    try {
+      return parser.apply(line);
     } catch (JacksonException e) {
       throw failure(e);
     }

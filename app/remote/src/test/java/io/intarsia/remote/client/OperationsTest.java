@@ -2,14 +2,8 @@ package io.intarsia.remote.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupRecords;
-import io.intarsia.library.cache.Contents;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.transfer.Transfer;
-import io.intarsia.live.LiveService;
-import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import java.lang.reflect.Method;
@@ -38,6 +32,7 @@ class OperationsTest {
   private static final Set<String> LOCAL_ONLY =
       Set.of(
           "directory",
+          "liveRecords",
           "openTrees",
           "scan",
           "searchPaths", // only for the server's web UI
@@ -82,18 +77,12 @@ class OperationsTest {
   @Test
   void everyMethodIsRemoteOrDeclaredLocal() {
     Set<String> unclassified = new TreeSet<>();
-    for (Class<?> service :
-        List.of(
-            Library.class,
-            LiveService.class,
-            Transfer.class,
-            Contents.class,
-            BackupRecords.class,
-            AccountService.class)) {
+    for (Class<?> service : Operations.all().stream().map(Operation::service).distinct().toList()) {
       for (Method method : service.getDeclaredMethods()) {
         boolean isClassified =
             method.isSynthetic()
-                || Modifier.isStatic(method.getModifiers())
+                || !Modifier.isAbstract(method.getModifiers())
+                || Operations.returnsService(method)
                 || Operations.of(method) != null
                 || LOCAL_ONLY.contains(method.getName())
                 || LOCAL_ONLY_SIGNATURES.contains(signature(method))
@@ -104,7 +93,7 @@ class OperationsTest {
         }
       }
     }
-    assertThat(unclassified).as("add them to Operation and Dispatch, or here").isEmpty();
+    assertThat(unclassified).as("annotate them with @Remote, or list them here").isEmpty();
   }
 
   private static String signature(Method method) {
@@ -119,11 +108,11 @@ class OperationsTest {
     for (Operation operation : Operations.all()) {
       Set<Type> seen = new HashSet<>();
       if (!operation.opensDisk()) {
-        assertSerializable(operation.method().getGenericReturnType(), operation.wireName(), seen);
+        assertSerializable(operation.method().getGenericReturnType(), operation.name(), seen);
       }
       for (Operation.Parameter parameter : operation.parameters()) {
         if (parameter.role() == Operation.Role.VALUE) {
-          assertSerializable(parameter.type(), operation.wireName(), seen);
+          assertSerializable(parameter.type(), operation.name(), seen);
         }
       }
     }

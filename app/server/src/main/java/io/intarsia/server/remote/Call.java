@@ -4,13 +4,13 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.CommandRuns;
 import io.intarsia.library.LocalServices;
 import io.intarsia.remote.protocol.CallWarnings;
-import io.intarsia.remote.protocol.Dispatch;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.OfferedFiles;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RemoteFiles;
 import io.intarsia.remote.protocol.RemoteMachine;
+import io.intarsia.remote.protocol.Request;
 import io.intarsia.remote.protocol.SentData;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
@@ -70,10 +70,8 @@ final class Call {
   }
 
   private @Nullable Object[] arguments() throws IOException {
-    if (!Protocol.CALL.equals(wire.next())) {
-      throw new MalformedMessageException("a request must begin with {\"call\":[...]}");
-    }
-    @Nullable Object[] sent = wire.values(operation.sentTypes());
+    wire.refuseUnknownKeys();
+    @Nullable Object[] sent = Request.read(wire, operation);
     List<Operation.Parameter> parameters = operation.parameters();
     @Nullable Object[] arguments = new @Nullable Object[parameters.size()];
     int next = 0;
@@ -89,7 +87,7 @@ final class Call {
             case IMAGE -> new RemoteFiles(wire).image();
             case MACHINE -> RemoteMachine.of(wire);
           };
-      if (arguments[i] == null && !parameter.mayBeNull()) {
+      if (arguments[i] == null && !operation.mayBeNull(i)) {
         throw new MalformedMessageException("protocol error: missing argument " + (i + 1));
       }
     }
@@ -113,16 +111,16 @@ final class Call {
   private @Nullable Object invoke(
       Object service, @Nullable Object[] arguments, LocalServices library) throws IOException {
     CommandRuns.Work<Object> work =
-        () -> Objects.requireNonNull(Dispatch.call(operation, service, arguments));
-    return switch (operation) {
-      case GC ->
+        () -> Objects.requireNonNull(operation.invoke(service, arguments));
+    return switch (operation.name()) {
+      case "gc" ->
           arguments[0] instanceof Boolean isDryRun && isDryRun
               ? work.run()
               : CommandRuns.record(library, "gc", "", work);
-      case VERIFY -> CommandRuns.record(library, "verify", "", work);
-      case VERIFY_VERSION ->
+      case "verify" -> CommandRuns.record(library, "verify", "", work);
+      case "verify-version" ->
           CommandRuns.record(library, "verify", String.valueOf(arguments[0]), work);
-      default -> Dispatch.call(operation, service, arguments);
+      default -> operation.invoke(service, arguments);
     };
   }
 

@@ -1,17 +1,7 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.library.EditService;
 import io.intarsia.library.LocalServices;
-import io.intarsia.library.backup.BackupRecords;
-import io.intarsia.library.cache.Contents;
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.inspection.Inspection;
-import io.intarsia.library.maintenance.RecoveryService;
-import io.intarsia.library.publish.PublishService;
-import io.intarsia.library.space.SpaceService;
-import io.intarsia.library.status.ReleaseService;
-import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
@@ -70,10 +60,9 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     }
     response.getHeaders().put(Protocol.VERSION_HEADER, Compatibility.responseVersion(path));
     response.getHeaders().put(Wire.ACCEPTS_HEADER, Wire.ZSTD);
-    response.getHeaders().put(Compatibility.WORKING_HEADER, 1);
     Operation operation;
     try {
-      operation = Compatibility.accept(path, request.getHeaders()::contains);
+      operation = Compatibility.accept(path);
     } catch (LibraryException e) {
       new ResponseBody(response).fail(gate.failure(request, e));
       awaitEnd(Content.Source.asInputStream(request));
@@ -158,32 +147,12 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       try (LiveImages live = new LiveImages(library)) {
         call.run(live, library);
       }
-    } else if (service == Transfer.class) {
-      call.run(library.transfer(), library);
-    } else if (service == Contents.class) {
-      call.run(library.contents(), library);
-    } else if (service == BackupRecords.class) {
-      call.run(library.backups(), library);
-    } else if (service == Coverage.class) {
-      call.run(library.coverage(), library);
-    } else if (service == Inspection.class) {
-      call.run(library.inspection(), library);
-    } else if (service == EditService.class) {
-      call.run(library.edits(), library);
-    } else if (service == ReleaseService.class) {
-      call.run(library.releases(), library);
-    } else if (service == SpaceService.class) {
-      call.run(library.space(), library);
-    } else if (service == PublishService.class) {
-      call.run(library.publishing(), library);
-    } else if (service == RecoveryService.class) {
-      call.run(library.recovery(), library);
     } else if (service == AccountService.class) {
       try (AccountService accounts = Accounts.of(library)) {
         call.run(accounts, library);
       }
     } else {
-      call.run(library, library);
+      call.run(Operations.serviceOf(library, service), library);
     }
   }
 

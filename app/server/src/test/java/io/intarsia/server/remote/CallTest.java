@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.remote.protocol.Operation;
+import io.intarsia.remote.protocol.Compatibility;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.Wire;
 import java.io.ByteArrayInputStream;
@@ -59,7 +59,7 @@ class CallTest {
                 (_, method, _) -> method.getName().equals("openDisk") ? disk : List.of());
 
     try (Heartbeat heartbeat = new Heartbeat()) {
-      Call call = new Call(Operation.DISK, wire, heartbeat);
+      Call call = new Call(Compatibility.accept("/library/v2/disk"), wire, heartbeat);
       assertThatThrownBy(() -> call.run(library, library)).hasMessage("Stream closed");
     }
 

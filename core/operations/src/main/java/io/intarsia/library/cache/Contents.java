@@ -1,6 +1,8 @@
 package io.intarsia.library.cache;
 
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +25,7 @@ public interface Contents {
    * @param sizeBytes the cache size; the list covers about twice as much, because compression
    *     varies
    */
+  @Remote(name = "contents-popular", needs = Permission.READ)
   void popular(long sizeBytes, OutputStream list, Progress progress) throws IOException;
 
   /**
@@ -30,9 +33,11 @@ public interface Contents {
    *
    * @param names the first 8 bytes of each chunk's name
    */
+  @Remote(name = "contents-near", needs = Permission.READ)
   List<NearShare> near(InputStream names, Progress progress) throws IOException;
 
   /** Writes the objects that map a disk to its chunks. Disks are numbered from 0. */
+  @Remote(name = "contents-map", needs = Permission.READ)
   void map(String version, int disk, OutputStream objects) throws IOException;
 
   /**
@@ -41,5 +46,6 @@ public interface Contents {
    * @param names up to {@link #MAX_NAMES} names of 32 bytes each
    * @throws io.intarsia.library.error.LibraryException if one of them is not part of the version
    */
+  @Remote(name = "contents-send", needs = Permission.READ)
   void send(String version, InputStream names, OutputStream batches) throws IOException;
 }

@@ -21,6 +21,7 @@ import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.history.KnownUsers;
+import io.intarsia.library.history.OwnerRequest;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
@@ -120,7 +121,8 @@ public record CloudChanges(Workspaces workspaces, String user) {
     if (stored != null) {
       if (!cloud.catalog().unacceptedLosses().isEmpty() && before.source() != null) {
         throw new LibraryException(
-            "the store has lost a record, so its images cannot be changed; an administrator must run 'intarsia repair'");
+            "the store has lost a record, so its images cannot be changed; an administrator must"
+                + " run 'intarsia repair'");
       }
       if (!after.text("owner").equals(before.text("owner"))) {
         requireNothingDisclosed(cloud, stored, after);
@@ -207,7 +209,8 @@ public record CloudChanges(Workspaces workspaces, String user) {
     String owner = ProjectNames.user(image.text("owner"));
     if (!owner.equals(stored.owner())) {
       asUser(workspace ->
-          new DetailChanges(workspace).setOwner(stored.name(), owner, /* allowUnknown= */ true));
+          new DetailChanges(workspace)
+              .setOwner(new OwnerRequest(stored.name(), owner, /* allowUnknown= */ true)));
     }
   }
 

@@ -2,6 +2,8 @@ package io.intarsia.library.publish;
 
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -45,14 +47,18 @@ public interface PublishService {
   }
 
   /** The publications of all images that the user may read. */
+  @Remote(name = "publications", needs = Permission.READ)
   List<Publication> list() throws IOException;
 
   /** Computes the digests of the files, then publishes. */
+  @Remote(name = "publish", needs = Permission.OWNER)
   Published publish(Request request, Progress progress) throws IOException;
 
   /** Withdraws an image, a version, or only the link with that ID, which may be {@link #PUBLIC}. */
+  @Remote(name = "unpublish", needs = Permission.OWNER)
   void unpublish(ImageReference image, @Nullable String link) throws IOException;
 
   /** Allows publishing, or forbids it and suspends all publications. For administrators. */
+  @Remote(name = "publishing", needs = Permission.ADMINISTRATOR)
   void setEnabled(boolean enabled) throws IOException;
 }

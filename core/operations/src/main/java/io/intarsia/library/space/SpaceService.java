@@ -1,6 +1,8 @@
 package io.intarsia.library.space;
 
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 
 /**
@@ -9,8 +11,10 @@ import java.io.IOException;
  */
 public interface SpaceService {
   /** Returns quickly: only a small store is measured, and a large one is estimated. */
+  @Remote(name = "space-estimate", needs = Permission.READ)
   SpaceReport estimate() throws IOException;
 
   /** Measures the store unless it is unchanged, which reads the metadata of all versions. */
+  @Remote(name = "space-measure", needs = Permission.ADMINISTRATOR)
   SpaceReport measure(Progress progress) throws IOException;
 }

@@ -8,6 +8,8 @@ import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.StatusRights;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -51,27 +53,33 @@ public interface ReleaseService {
    * that was not created for backups stays listed, so that adding one cannot hide it from {@code
    * patch}.
    */
+  @Remote(name = "release-images", needs = Permission.WRITE)
   List<String> changeable() throws IOException;
 
   /**
    * The readable images that {@code patch} and the commands for many images leave alone, each with
    * the reason: backups, and OpenStack snapshots whose owner has not asked for updates.
    */
+  @Remote(name = "release-preserved", needs = Permission.NONE)
   Map<String, String> preserved() throws IOException;
 
   /** The options of {@code patch} that are saved with an image, or that it inherits. */
+  @Remote(name = "release-options", needs = Permission.READ)
   ImageOptions options(String image) throws IOException;
 
   /** Changes an image's own options. The user must be allowed to release its versions. */
+  @Remote(name = "release-save-options", needs = Permission.WRITE)
   void saveOptions(String image, ImageOptions.Change change) throws IOException;
 
   /** Throws unless the user may add a version to an image now, and release it. */
+  @Remote(name = "release-begin", needs = Permission.WRITE)
   void requireRelease(String image) throws IOException;
 
   /**
    * Pins the default version, unless it is pinned already. Unlike a user's pin, this one ends with
    * the next version that is not held back. Returns false if a user has pinned the image.
    */
+  @Remote(name = "release-hold", needs = Permission.WRITE)
   boolean holdDefault(String image) throws IOException;
 
   /**
@@ -79,6 +87,7 @@ public interface ReleaseService {
    * lacks the {@link StatusRights rights}. The only decision that is accepted is the rejection of a
    * version that was never released.
    */
+  @Remote(name = "release-record", needs = Permission.NONE)
   void record(List<Report> reports) throws IOException;
 
   default void record(ImageReference version, VersionStatus change) throws IOException {
@@ -86,12 +95,14 @@ public interface ReleaseService {
   }
 
   /** Adds an attempt to an image, or replaces the one with the same ID. */
+  @Remote(name = "release-record-attempt", needs = Permission.WRITE)
   void recordAttempt(String image, PatchAttempt attempt) throws IOException;
 
   /**
    * Up to {@code limit} attempts to patch an image, the latest first. Like its candidates, they
    * exist only for its writers.
    */
+  @Remote(name = "release-attempts", needs = Permission.READ)
   List<PatchAttempt> attempts(String image, int limit) throws IOException;
 
   /** One of the {@link #attempts}; throws if there is none with that ID. */
@@ -110,12 +121,15 @@ public interface ReleaseService {
    *
    * @param encoded by {@link EvidenceCodec}
    */
+  @Remote(name = "release-record-evidence", needs = Permission.WRITE)
   void recordEvidence(String image, String attempt, byte[] encoded) throws IOException;
 
   /** The IDs of the {@link #attempts} that have evidence, the latest first. */
+  @Remote(name = "release-attempts-with-evidence", needs = Permission.READ)
   List<String> attemptsWithEvidence(String image) throws IOException;
 
   /** The evidence of one of the {@link #attempts}; null if it has none. */
+  @Remote(name = "release-evidence", needs = Permission.READ)
   @Nullable PatchEvidence evidence(String image, String attempt) throws IOException;
 
   /**
@@ -123,6 +137,7 @@ public interface ReleaseService {
    *
    * @param run a random number that identifies it
    */
+  @Remote(name = "release-record-run", needs = Permission.NONE)
   void recordRun(long run, List<ImageReference> versions, boolean isFinished) throws IOException;
 
   /**
@@ -130,9 +145,11 @@ public interface ReleaseService {
    *
    * @param next when it will start again; null if that is unknown
    */
+  @Remote(name = "release-record-timer", needs = Permission.NONE)
   void recordTimer(String host, @Nullable Instant next, List<String> images) throws IOException;
 
   /** Makes a version the default. Returns null, or else what has changed in the meantime. */
+  @Remote(name = "release-finish", needs = Permission.WRITE)
   @Nullable String release(Release release) throws IOException;
 
   /**
@@ -140,5 +157,6 @@ public interface ReleaseService {
    * or published, or another image needs it. Without permission to remove versions, it must be the
    * user's own.
    */
+  @Remote(name = "release-discard", needs = Permission.WRITE)
   void discard(ImageReference version) throws IOException;
 }

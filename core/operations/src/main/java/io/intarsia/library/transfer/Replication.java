@@ -13,6 +13,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.DetailChanges;
+import io.intarsia.library.history.OwnerRequest;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
@@ -142,7 +143,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
           name, grants(now.access(), wanted.access()), wanted.hasOnlyDefaultAccess());
     }
     if (!now.owner().equals(wanted.owner())) {
-      changes.setOwner(name, wanted.owner(), /* allowUnknown= */ true);
+      changes.setOwner(new OwnerRequest(name, wanted.owner(), /* allowUnknown= */ true));
     }
     Instant chosen = wanted.chosenDefault();
     Long number =

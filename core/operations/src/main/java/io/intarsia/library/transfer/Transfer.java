@@ -4,6 +4,8 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Permission;
+import io.intarsia.library.rights.Remote;
 import io.intarsia.library.status.ImageOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +43,7 @@ public interface Transfer {
   // The sender
 
   /** Returns a version's metadata, and related versions that the receiver may already have. */
+  @Remote(name = "transfer-offer", needs = Permission.READ)
   Offer offer(ImageReference version) throws IOException;
 
   /**
@@ -51,6 +54,7 @@ public interface Transfer {
    * @param version the version id
    * @param common the ids of versions that the receiver has, most similar first
    */
+  @Remote(name = "transfer-needed", needs = Permission.READ)
   void needed(String version, List<String> common, OutputStream groups) throws IOException;
 
   /**
@@ -61,6 +65,7 @@ public interface Transfer {
    * @param groups the wanted groups from {@link #needed}, or parts of them, up to {@link
    *     #CALL_BYTES}; read completely before anything is written
    */
+  @Remote(name = "transfer-send", needs = Permission.READ)
   void send(String version, List<String> common, InputStream groups, OutputStream batches)
       throws IOException;
 
@@ -68,6 +73,7 @@ public interface Transfer {
    * Lists all images that the user may read, with their versions, for {@link #adopt} on the
    * receiver.
    */
+  @Remote(name = "transfer-images", needs = Permission.READ)
   List<ReplicatedImage> images() throws IOException;
 
   // The receiver
@@ -79,12 +85,14 @@ public interface Transfer {
    * @param removes whether the user's token or SSH key must also allow removing versions
    * @return false if less than 1 GiB is known to be free
    */
+  @Remote(name = "transfer-probe", needs = Permission.NONE)
   boolean probe(boolean removes) throws IOException;
 
   /**
    * Returns those of the given versions that are here, readable and not known to be damaged, in
    * order.
    */
+  @Remote(name = "transfer-known", needs = Permission.READ)
   List<String> known(List<String> versions) throws IOException;
 
   /**
@@ -94,6 +102,7 @@ public interface Transfer {
    * @param names up to {@link #MAX_NAMES} names of 32 bytes each
    * @return one bit for each name, least significant bit first; 1 means that it must be sent
    */
+  @Remote(name = "transfer-missing", needs = Permission.READ)
   byte[] missing(List<String> common, InputStream names) throws IOException;
 
   /**
@@ -104,6 +113,7 @@ public interface Transfer {
    * @throws LibraryException if the data does not match its names, or depends on data that the user
    *     may not read
    */
+  @Remote(name = "transfer-put", needs = Permission.READ)
   void put(List<String> common, InputStream batches) throws IOException;
 
   /**
@@ -117,6 +127,7 @@ public interface Transfer {
    * @throws LibraryException if data is missing or invalid, or if the name belongs to a different
    *     image
    */
+  @Remote(name = "transfer-finish", needs = Permission.WRITE)
   Received finish(SentVersion version, List<String> common, String name, Progress progress)
       throws IOException;
 
@@ -124,6 +135,7 @@ public interface Transfer {
    * Like {@link #finish}, but first pins the image's current default version. It needs no more
    * permissions than that method.
    */
+  @Remote(name = "transfer-finish-keeping-default", needs = Permission.WRITE)
   Received finishKeepingDefault(
       SentVersion version, List<String> common, String name, Progress progress) throws IOException;
 
@@ -135,6 +147,7 @@ public interface Transfer {
    * @return false if the local values were kept
    * @throws NotAllowedException if the user is not an administrator
    */
+  @Remote(name = "transfer-adopt", needs = Permission.ADMINISTRATOR)
   boolean adopt(ReplicatedImage image, boolean isNew) throws IOException;
 
   /**
@@ -143,5 +156,6 @@ public interface Transfer {
    * @return false if the image keeps other options, which are newer or were saved in this store
    * @throws NotAllowedException if they differ, and the user may not release the image's versions
    */
+  @Remote(name = "transfer-adopt-options", needs = Permission.WRITE)
   boolean adoptOptions(String image, ImageOptions options) throws IOException;
 }

@@ -42,14 +42,16 @@ public final class DetailChanges {
     this.permissions = workspace.permissions();
   }
 
-  public void changeAccess(String name, List<AccessGrant> grants, boolean allowUnknown)
-      throws IOException {
-    if (!allowUnknown) {
+  public void changeAccess(AccessRequest request) throws IOException {
+    if (!request.allowUnknown()) {
       requireKnown(
-          name,
-          grants.stream().filter(each -> each.right() != null).map(AccessGrant::subject).toList());
+          request.name(),
+          request.grants().stream()
+              .filter(each -> each.right() != null)
+              .map(AccessGrant::subject)
+              .toList());
     }
-    copyAccess(name, grants, false);
+    copyAccess(request.name(), request.grants(), false);
   }
 
   /**
@@ -82,12 +84,14 @@ public final class DetailChanges {
         });
   }
 
-  public void setOwner(String name, String owner, boolean allowUnknown) throws IOException {
+  public void setOwner(OwnerRequest request) throws IOException {
+    String name = request.name();
+    String owner = request.owner();
     requireSubject(owner);
     if (owner.startsWith("@")) {
       throw new LibraryException("the owner of an image must be a user, not a group");
     }
-    if (!allowUnknown) {
+    if (!request.allowUnknown()) {
       requireKnown(name, List.of(owner));
     }
     commit(name, AccessRight.ADMIN, image -> new CatalogChange.OwnerChanged(image.id(), owner));

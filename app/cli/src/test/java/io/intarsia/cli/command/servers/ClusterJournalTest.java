@@ -16,6 +16,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.JournalWatch;
 import io.intarsia.live.LiveImages;
+import io.intarsia.live.LiveService.TakeOverRequest;
 import io.intarsia.store.crypt.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -334,7 +335,8 @@ class ClusterJournalTest {
     flushed(disk, 0, 4096);
     flushed(disk, 4096, 4096);
     sql(
-        "update intarsia_journal_entry set bytes = set_byte(bytes, 99, get_byte(bytes, 99) # 1) where number = 3");
+        "update intarsia_journal_entry set bytes = set_byte(bytes, 99, get_byte(bytes, 99) # 1)"
+            + " where number = 3");
 
     Run verify = run("verify");
     assertThat(verify.status()).isEqualTo(3);
@@ -344,7 +346,7 @@ class ClusterJournalTest {
     flushed(disk, 8192, 4096); // the fence of a takeover that failed does not last
     assertThat(succeed("takeover --force vm")).contains("resuming from its last automatic commit");
     LiveImages next = host("next");
-    next.forceTakeOver("vm");
+    next.takeOver(new TakeOverRequest("vm", /* force= */ true));
     assertHas(next, "vm", 0, committed);
   }
 
@@ -355,7 +357,7 @@ class ClusterJournalTest {
     succeed("checkin " + home.resolve("disk.raw") + " base");
     succeed("clone base scratch --durability local");
     LiveImages next = host("next");
-    next.forceTakeOver("scratch");
+    next.takeOver(new TakeOverRequest("scratch", /* force= */ true));
     flushed(next.open("scratch"), 0, 4096);
     try (var temporary = next.createTemporary("edit", ImageReference.parse("base"), null)) {
       try (WritableDisk disk = next.open(temporary.name())) {
@@ -385,7 +387,7 @@ class ClusterJournalTest {
     await(() -> host.find("vm").journalBytes() != null);
     assertThat(succeed("takeover vm")).contains("with its flushed writes");
     LiveImages next = host("next");
-    next.forceTakeOver("vm");
+    next.takeOver(new TakeOverRequest("vm", /* force= */ true));
     assertHas(next, "vm", 0, early);
   }
 }

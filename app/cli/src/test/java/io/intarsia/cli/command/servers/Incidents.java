@@ -11,6 +11,7 @@ import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
+import io.intarsia.live.LiveService.DiscardRequest;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
@@ -306,7 +307,7 @@ final class Incidents {
 
   private static void discardLeftover(SimulatedNode host, String name) throws IOException {
     try {
-      host.running().images.forceDiscard(name);
+      host.running().images.discard(new DiscardRequest(name, /* force= */ true));
     } catch (LibraryException e) {
       System.out.println("discard: " + e.getMessage()); // its node may be doing the same
     }

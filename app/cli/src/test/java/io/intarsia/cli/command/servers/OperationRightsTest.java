@@ -15,35 +15,35 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.catalog.PatchAttempt;
+import io.intarsia.catalog.PatchInputs;
 import io.intarsia.catalog.PatchOption;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
-import io.intarsia.library.EditService;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.attempt.EvidenceCodec;
+import io.intarsia.library.attempt.EvidenceLog;
+import io.intarsia.library.attempt.PatchEvidence;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
-import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.cache.CacheRequest;
-import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.Retention;
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.live.LiveRecord;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
@@ -58,14 +58,18 @@ import io.intarsia.library.search.FileConditions;
 import io.intarsia.library.search.PackageCondition;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.SearchQuery;
-import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.status.ImageOptions;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.transfer.SentVersion;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
+import io.intarsia.live.LiveService.CloneRequest;
+import io.intarsia.live.LiveService.DiscardRequest;
+import io.intarsia.live.LiveService.Durability;
+import io.intarsia.live.LiveService.TakeOverRequest;
 import io.intarsia.live.LiveStates;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.remote.account.Account;
@@ -100,6 +104,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -156,6 +161,10 @@ class OperationRightsTest {
   private record User(LibraryServices library, LiveService live, AccountService accounts) {
     LiveImages images() {
       return (LiveImages) live;
+    }
+
+    ReleaseService releases() {
+      return library.releases();
     }
   }
 
@@ -698,6 +707,85 @@ class OperationRightsTest {
     return new ByteArrayInputStream(new byte[1]);
   }
 
+  private void addReleaseRules() {
+    addRule(
+        WRITER,
+        Denial.FILTERED,
+        "ReleaseService.changeable()",
+        user -> user.releases().changeable());
+    addRule(STRANGER, "ReleaseService.preserved()", user -> user.releases().preserved());
+    addRule(READER, "ReleaseService.options(String)", user -> user.releases().options("secret"));
+    addRule(
+        WRITER,
+        "ReleaseService.saveOptions(String,Change)",
+        user ->
+            user.releases()
+                .saveOptions("secret", new ImageOptions.Change(List.of(), List.of(), null)));
+    addRule(
+        WRITER,
+        "ReleaseService.requireRelease(String)",
+        user -> user.releases().requireRelease("secret"));
+    addRule(
+        WRITER,
+        "ReleaseService.holdDefault(String)",
+        user -> user.releases().holdDefault("secret"));
+    addRule(
+        WRITER,
+        "ReleaseService.release(Release)",
+        user ->
+            user.releases()
+                .release(
+                    new ReleaseService.Release(SECRET, ReleaseState.RELEASED, 1, null, false)));
+    addRule(
+        WRITER, "ReleaseService.discard(ImageReference)", user -> user.releases().discard(SECRET));
+    addRule(STRANGER, "ReleaseService.record(List)", user -> user.releases().record(List.of()));
+    addRule(
+        STRANGER,
+        "ReleaseService.recordRun(long,List,boolean)",
+        user -> user.releases().recordRun(1, List.of(), true));
+    addRule(
+        STRANGER,
+        "ReleaseService.recordTimer(String,Instant,List)",
+        user -> user.releases().recordTimer("host", null, List.of()));
+    String id = "0123456789abcdef";
+    var attempt =
+        new PatchAttempt(
+            new PatchInputs(id, "", "", ""),
+            1,
+            null,
+            PatchAttempt.Result.FAILED,
+            "",
+            List.of(),
+            null);
+    addRule(
+        WRITER,
+        "ReleaseService.recordAttempt(String,PatchAttempt)",
+        user -> user.releases().recordAttempt("secret", attempt));
+    addRule(
+        WRITER,
+        "ReleaseService.recordEvidence(String,String,byte[])",
+        user -> {
+          administrator.releases().recordAttempt("secret", attempt);
+          EvidenceLog log = EvidenceLog.of("log");
+          var evidence =
+              new PatchEvidence(
+                  List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log);
+          user.releases().recordEvidence("secret", id, EvidenceCodec.encode(evidence));
+        });
+    addRule(
+        READER,
+        "ReleaseService.attempts(String,int)",
+        user -> user.releases().attempts("secret", 1));
+    addRule(
+        READER,
+        "ReleaseService.attemptsWithEvidence(String)",
+        user -> user.releases().attemptsWithEvidence("secret"));
+    addRule(
+        READER,
+        "ReleaseService.evidence(String,String)",
+        user -> user.releases().evidence("secret", id));
+  }
+
   private void addWriteRules() {
     addRule(WRITER, "Library.setDefault(String,int)", user -> user.library.setDefault("secret", 1));
     addRule(
@@ -790,24 +878,24 @@ class OperationRightsTest {
         });
     addRule(
         OWNER,
-        "Library.changeAccess(String,List)",
-        user ->
-            user.library.changeAccess(
-                "secret", List.of(new AccessGrant("owner.test", AccessRight.READ))));
-    addRule(
-        OWNER,
-        "Library.changeAccess(String,List,boolean)",
+        "Library.changeAccess(AccessRequest)",
         user ->
             user.library.changeAccess(
                 "secret", List.of(new AccessGrant("somebody", AccessRight.READ)), true));
     addRule(
         OWNER,
-        "Library.setOwner(String,String,boolean)",
+        "Library.setOwner(OwnerRequest)",
         user -> user.library.setOwner("secret", "owner.test", true));
     addRule(
         OWNER,
-        "Library.setOwner(String,String)",
+        "Library.setOwner(OwnerRequest)",
         user -> user.library.setOwner("secret", "owner.test"));
+    addRule(
+        OWNER,
+        "Library.changeAccess(AccessRequest)",
+        user ->
+            user.library.changeAccess(
+                "secret", List.of(new AccessGrant("owner.test", AccessRight.READ))));
     addRule(
         WRITER,
         "Library.describe(String,String)",
@@ -917,7 +1005,7 @@ class OperationRightsTest {
         });
     addRule(
         READER,
-        "LiveImages.create(String,ImageReference,Integer,Long)",
+        "LiveImages.create(CloneRequest)",
         user -> {
           String name = "live" + ++counter;
           user.live.create(name, SECRET, null, null);
@@ -925,14 +1013,15 @@ class OperationRightsTest {
         });
     addRule(
         STRANGER,
-        "LiveImages.createEmpty(String,long)",
+        "LiveImages.createEmpty(EmptyRequest)",
         user -> user.live.createEmpty("live" + ++counter, 4096));
     addRule(
         STRANGER,
-        "LiveImages.createInCluster(String,ImageReference,Integer,Long,boolean)",
+        "LiveImages.create(CloneRequest)",
         user ->
-            assertThatThrownBy(
-                    () -> user.live.createInCluster("live" + ++counter, SECRET, null, null, true))
+            assertThatThrownBy(() ->
+                    user.live.create(
+                        new CloneRequest("live" + ++counter, SECRET, null, null, Durability.LOCAL)))
                 .hasMessageContaining("only in a cluster"));
     addRule(
         READER,
@@ -1057,7 +1146,7 @@ class OperationRightsTest {
     addRule(
         OWNER,
         Denial.NOT_FOUND,
-        "LiveImages.takeOver(String)",
+        "LiveImages.takeOver(TakeOverRequest)",
         user -> takeOver(() -> user.live.takeOver("machine")));
     addRule(
         OWNER,
@@ -1067,7 +1156,7 @@ class OperationRightsTest {
     addRule(
         OWNER,
         Denial.NOT_FOUND,
-        "LiveImages.discard(String)",
+        "LiveImages.discard(DiscardRequest)",
         user -> {
           user.live.discard("machine");
           createOwnersLiveImage();
@@ -1085,14 +1174,15 @@ class OperationRightsTest {
     addRule(
         OWNER,
         Denial.NOT_FOUND,
-        "LiveImages.forceTakeOver(String)",
-        user -> takeOver(() -> user.live.forceTakeOver("machine")));
+        "LiveImages.takeOver(TakeOverRequest)",
+        user ->
+            takeOver(() -> user.live.takeOver(new TakeOverRequest("machine", /* force= */ true))));
     addRule(
         OWNER,
         Denial.NOT_FOUND,
-        "LiveImages.forceDiscard(String)",
+        "LiveImages.discard(DiscardRequest)",
         user -> {
-          user.live.forceDiscard("machine");
+          user.live.discard(new DiscardRequest("machine", /* force= */ true));
           createOwnersLiveImage();
           return null;
         });
@@ -1356,6 +1446,7 @@ class OperationRightsTest {
     addCacheRules();
     addBackupRules();
     addWriteRules();
+    addReleaseRules();
     addStoreRules();
     addLiveImageRules();
     addAccountRules();
@@ -1393,27 +1484,42 @@ class OperationRightsTest {
   @Test
   void everyOperationHasARule() {
     Set<String> operations = new TreeSet<>();
-    for (Class<?> service :
-        List.of(
-            Library.class,
-            LiveImages.class,
-            Accounts.class,
-            Transfer.class,
-            Contents.class,
-            EditService.class,
-            SpaceService.class,
-            Coverage.class,
-            Inspection.class,
-            RecoveryService.class,
-            PublishService.class,
-            BackupRecords.class)) {
+    for (Class<?> service : List.of(Library.class, LiveImages.class, Accounts.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
-          .filter(method -> !Modifier.isStatic(method.getModifiers()))
+          .filter(method -> !Modifier.isStatic(method.getModifiers()) && !method.isDefault())
           .forEach(method -> operations.add(key(method)));
     }
     RULES.forEach(rule -> operations.remove(rule.operation));
     assertThat(operations).as("operations without an access rule").isEmpty();
+  }
+
+  /** The other tests show that the rules hold. */
+  @Test
+  void everyRemoteOperationDeclaresThePermissionOfItsStrictestRule() {
+    for (Operation operation : Operations.all()) {
+      Role declared =
+          switch (operation.needs()) {
+            case NONE -> STRANGER;
+            case READ -> READER;
+            case WRITE -> WRITER;
+            case OWNER -> OWNER;
+            case ADMINISTRATOR -> ADMINISTRATOR;
+          };
+      assertThat(
+              RULES.stream()
+                  .filter(rule -> rule.operation.equals(key(operation)))
+                  .map(Rule::minimumRole)
+                  .max(Comparator.naturalOrder()))
+          .as("the rule for " + key(operation))
+          .contains(declared);
+    }
+  }
+
+  private static String key(Operation operation) {
+    return key(operation.method())
+        .replace("LiveService.", "LiveImages.")
+        .replace("AccountService.", "Accounts.");
   }
 
   /** The new owner and the group see the image. The command of the old owner succeeds. */
@@ -1521,13 +1627,7 @@ class OperationRightsTest {
   void everyOperationChecksPermissions(Role role) throws IOException {
     caller = role.principal();
     Set<String> served =
-        Operations.all().stream()
-            .map(Operation::method)
-            .map(method ->
-                key(method)
-                    .replace("LiveService.", "LiveImages.")
-                    .replace("AccountService.", "Accounts."))
-            .collect(Collectors.toSet());
+        Operations.all().stream().map(OperationRightsTest::key).collect(Collectors.toSet());
     List<User> remote = new ArrayList<>();
     for (LibraryServices client :
         List.of(RemoteLibrary.open(home.resolve("socket")), byToken(role))) {
@@ -1565,6 +1665,8 @@ class OperationRightsTest {
             "Library.checkIn(GivenImage,CheckInRequest,Progress)",
             "Library.checkIn(ChangedDisk,CheckInRequest,Progress)",
             "BackupRecords.report(BackupAttempt)",
+            "ReleaseService.changeable()",
+            "ReleaseService.holdDefault(String)",
             "EditService.requireCheckIn(String)",
             "EditService.checkInChanges(GivenMachine,CheckInRequest,Progress)",
             "Library.checkIn(GivenMachine,CheckInRequest,Progress)",
@@ -1580,6 +1682,12 @@ class OperationRightsTest {
         .containsExactlyInAnyOrder(
             "Library.setDefault(String,int)",
             "Library.unsetDefault(String)",
+            "ReleaseService.saveOptions(String,Change)",
+            "ReleaseService.requireRelease(String)",
+            "ReleaseService.release(Release)",
+            "ReleaseService.discard(ImageReference)",
+            "ReleaseService.recordAttempt(String,PatchAttempt)",
+            "ReleaseService.recordEvidence(String,String,byte[])",
             "Transfer.adoptOptions(String,ImageOptions)");
     assertThat(allowedOperations(READER, new AtMost(AccessRight.WRITE, Set.of("open"), true)))
         .isEmpty();

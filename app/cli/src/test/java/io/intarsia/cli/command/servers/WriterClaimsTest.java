@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.cli.Polling;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.live.LiveImages;
+import io.intarsia.live.LiveService.DiscardRequest;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ class WriterClaimsTest {
       assertThatThrownBy(() -> images.discard("vm")).hasMessageContaining("--force");
       assertThatThrownBy(() -> images.resize("vm", 1 << 30)).hasMessageContaining("may reconnect");
       assertThatThrownBy(() -> images.open("vm")).hasMessageContaining("may reconnect");
-      images.forceDiscard("data");
+      images.discard(new DiscardRequest("data", /* force= */ true));
 
       nodes.first.shutDown();
       nodes.expireLeases(nodes.first);
