@@ -7,7 +7,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveJournals;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.client.Requester;
-import io.intarsia.live.journal.Journal;
+import io.intarsia.live.journal.FlushJournal;
 import io.intarsia.store.session.Journals.Head;
 import io.intarsia.store.session.Journals.Position;
 import java.io.Closeable;
@@ -45,7 +45,7 @@ public final class JournalWatch {
   private final LiveImages images;
   private final LiveDirectory directory;
   private final Collection<OpenImage> open;
-  private final Set<Journal> openJournals = ConcurrentHashMap.newKeySet();
+  private final Set<FlushJournal> openJournals = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private final CountDownLatch closing = new CountDownLatch(1);
 
@@ -74,7 +74,7 @@ public final class JournalWatch {
     images.journalWatch().start();
   }
 
-  Set<Journal> journals() {
+  Set<FlushJournal> journals() {
     return openJournals;
   }
 
@@ -121,7 +121,7 @@ public final class JournalWatch {
   private void poll(CommitJobs jobs) {
     jobs.retryDue(System.nanoTime());
     for (OpenImage image : open) {
-      Journal journal = image.journal();
+      FlushJournal journal = image.journal();
       LiveRecord live = image.live();
       if (journal == null || image.isClosed()) {
         continue;
@@ -151,9 +151,9 @@ public final class JournalWatch {
     }
     // The positions are read first, since the heads advance meanwhile.
     Map<Long, @Nullable Position> positions = new HashMap<>();
-    Map<Long, Journal> inUse = new HashMap<>();
+    Map<Long, FlushJournal> inUse = new HashMap<>();
     for (OpenImage image : images.inUse()) {
-      Journal journal = image.journal();
+      FlushJournal journal = image.journal();
       if (journal != null
           && journal.isWanted()
           && LiveDirectory.hasWrites(directory.of(image.live()))) {
@@ -175,7 +175,7 @@ public final class JournalWatch {
       }
     }
     inUse.keySet().retainAll(positions.keySet());
-    inUse.values().forEach(Journal::refresh);
+    inUse.values().forEach(FlushJournal::refresh);
     positions.keySet().removeAll(inUse.keySet());
     if (!positions.isEmpty() && journals.areSupported()) {
       positions.keySet().forEach(id -> attempt(() -> refreshClosed(id)));
@@ -197,7 +197,7 @@ public final class JournalWatch {
     }
     OpenImage image = images.enter(live);
     try (Closeable _ = image.asAutomaticCommit()) {
-      Journal journal = Objects.requireNonNull(image.journal());
+      FlushJournal journal = Objects.requireNonNull(image.journal());
       journal.refresh();
       Requester.run(() -> journal.isStalled(QUIET), journal::flush);
     }

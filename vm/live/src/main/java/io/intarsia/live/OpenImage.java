@@ -10,7 +10,7 @@ import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.OpenDisk;
-import io.intarsia.live.journal.Journal;
+import io.intarsia.live.journal.FlushJournal;
 import io.intarsia.live.overlay.LayerKeys;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
@@ -31,7 +31,7 @@ final class OpenImage {
   private final Closeable use;
   private final KeyLease lease;
   private final LayeredDisk disk;
-  private final @Nullable Journal journal;
+  private final @Nullable FlushJournal journal;
   private final CommitSocket socket;
   private final Semaphore committing = new Semaphore(1);
   private final AtomicInteger handles = new AtomicInteger();
@@ -49,7 +49,7 @@ final class OpenImage {
       LiveLock lock,
       Closeable use,
       LayeredDisk disk,
-      @Nullable Journal journal,
+      @Nullable FlushJournal journal,
       CommitSocket socket) {
     this.journal = journal;
     this.library = library;
@@ -66,7 +66,7 @@ final class OpenImage {
       LibraryServices library,
       LiveDirectory directory,
       DiskGroups groups,
-      Set<Journal> journals,
+      Set<FlushJournal> journals,
       LiveRecord found)
       throws IOException {
     LiveLock lock = LiveLock.take(directory.of(found), found.name());
@@ -88,7 +88,7 @@ final class OpenImage {
       LibraryServices library,
       LiveDirectory directory,
       DiskGroups groups,
-      Set<Journal> journals,
+      Set<FlushJournal> journals,
       LiveRecord found,
       LiveLock lock,
       Closeable use)
@@ -118,10 +118,10 @@ final class OpenImage {
       boolean hasWrites = disk.hasWrites();
       CommitSocket socket = CommitSocket.open(directory.of(live));
       LiveJournals stored = library.liveRecords().journals();
-      Journal journal =
+      FlushJournal journal =
           stored == null || live.home() == null || live.home().isLocal()
               ? null
-              : new Journal(
+              : new FlushJournal(
                   stored, live, disk, library.liveRecords().storeKeys(), journaled, journals);
 
       OpenImage opened = new OpenImage(library, live, lock, use, disk, journal, socket);
@@ -165,7 +165,7 @@ final class OpenImage {
   }
 
   /** Null unless it has a cluster's durability. */
-  @Nullable Journal journal() {
+  @Nullable FlushJournal journal() {
     return journal;
   }
 

@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.live.journal.Journal;
+import io.intarsia.live.journal.FlushJournal;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -72,7 +72,7 @@ final class SharedDisk implements WritableDisk {
       allowance.take(source.remaining());
     }
     LayeredDisk disk = disk();
-    Journal journal = image.journal();
+    FlushJournal journal = image.journal();
     if (journal == null) {
       disk.write(offset, source);
     } else {
@@ -83,7 +83,7 @@ final class SharedDisk implements WritableDisk {
   @Override
   public void zero(long offset, long length) throws IOException {
     LayeredDisk disk = disk();
-    Journal journal = image.journal();
+    FlushJournal journal = image.journal();
     if (journal == null) {
       disk.zero(offset, length);
     } else {
@@ -94,7 +94,7 @@ final class SharedDisk implements WritableDisk {
   @Override
   public void flush() throws IOException {
     LayeredDisk disk = disk();
-    Journal journal = image.journal();
+    FlushJournal journal = image.journal();
     if (journal == null) {
       disk.flush();
     } else {

@@ -58,7 +58,7 @@ public final class InventoryExport {
       // Delete first, so that readers never see two parts with the same name and number.
       int removed = directory.retain(kept);
       InventoryDirectory.IN_PARTS.forEach(table -> kept.add(table.name()));
-      Journal journal = new Journal(request.directory(), kept);
+      InventoryJournal journal = new InventoryJournal(request.directory(), kept);
       writeParts(parts, journal, progress);
       if (written.size() < parts.size()) {
         removed += directory.retain(names(written.keySet()));
@@ -79,7 +79,8 @@ public final class InventoryExport {
     return new HashSet<>(parts.stream().map(Part::name).toList());
   }
 
-  private void writeParts(List<Part> parts, Journal journal, Progress progress) throws IOException {
+  private void writeParts(List<Part> parts, InventoryJournal journal, Progress progress)
+      throws IOException {
     PartWriter writer =
         new PartWriter(library, request.directory(), request.isForSpreadsheets(), notes);
     progress.begin("writing tables", -1);
@@ -102,7 +103,7 @@ public final class InventoryExport {
     }
   }
 
-  private void write(Part part, PartWriter writer, Journal journal) throws IOException {
+  private void write(Part part, PartWriter writer, InventoryJournal journal) throws IOException {
     List<String> line = journal.get(part.name());
     WrittenPart known = line == null ? null : WrittenPart.of(line);
     WrittenPart rewritten = writer.update(part, known);
@@ -119,7 +120,7 @@ public final class InventoryExport {
     notes.accept(name + " was omitted from the tables: it was removed or renamed during this run");
   }
 
-  private void writeJoined(Journal journal) throws IOException {
+  private void writeJoined(InventoryJournal journal) throws IOException {
     JoinedTables joined =
         new JoinedTables(request.directory(), journal, request.isForSpreadsheets(), written);
     for (Table table : InventoryDirectory.IN_PARTS) {

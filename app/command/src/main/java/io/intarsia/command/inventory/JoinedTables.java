@@ -15,7 +15,10 @@ import java.util.function.Consumer;
  * @param parts in row order
  */
 record JoinedTables(
-    Path inventory, Journal journal, boolean isForSpreadsheets, Map<Part, WrittenPart> parts) {
+    Path inventory,
+    InventoryJournal journal,
+    boolean isForSpreadsheets,
+    Map<Part, WrittenPart> parts) {
   /** Writes the versions table, which holds all mutable data, such as the default version. */
   void writeVersions() throws IOException {
     try (CsvTable table = begin(Table.VERSIONS)) {

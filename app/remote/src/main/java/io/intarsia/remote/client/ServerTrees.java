@@ -65,7 +65,7 @@ final class ServerTrees implements TreeSource, ChunkReader {
   }
 
   @Override
-  public void expectContents(List<ContentId> contents) throws IOException {
+  public void prefetch(List<ContentId> contents) throws IOException {
     List<Fingerprint> lists =
         contents.stream()
             .filter(each -> each.kind() == ContentId.Kind.LIST)

@@ -104,8 +104,8 @@ public final class FileTree {
    * Announces the files that are read next, from this or another open tree, which saves requests to
    * a server.
    */
-  public void expect(List<DirectoryEntry> files) throws IOException {
-    version.trees().expect(files.stream().map(DirectoryEntry::content).toList());
+  public void prefetch(List<DirectoryEntry> files) throws IOException {
+    version.trees().prefetch(files.stream().map(DirectoryEntry::content).toList());
   }
 
   /**

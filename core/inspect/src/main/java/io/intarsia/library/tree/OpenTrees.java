@@ -67,8 +67,8 @@ public final class OpenTrees implements AutoCloseable {
     }
   }
 
-  void expect(List<ContentId> contents) throws IOException {
-    source.expectContents(contents);
+  void prefetch(List<ContentId> contents) throws IOException {
+    source.prefetch(contents);
   }
 
   ChunkReader reader() {

@@ -27,7 +27,7 @@ public interface TreeSource extends Closeable {
   ChunkReader reader();
 
   /** A hint that these files are read next, in this order. */
-  default void expectContents(List<ContentId> contents) throws IOException {}
+  default void prefetch(List<ContentId> contents) throws IOException {}
 
   /** Protects a version's data from garbage collection, if possible, until the result is closed. */
   Closeable keep(Fingerprint manifest) throws IOException;

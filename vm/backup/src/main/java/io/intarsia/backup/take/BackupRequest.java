@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param image receives the version
  * @param excluded the targets of disks to leave out, such as {@code vdb}
  * @param scratch the directory for QEMU's scratch files; null to choose one
- * @param freeze whether to freeze the file systems if the guest has an agent
+ * @param freeze whether to freeze the file systems if the VM has a guest agent
  * @param log receives a line for each disk before it is read
  * @param adopt whether to back up a stopped VM whose newest backup came from another host
  * @param message the user's addition to the version's message, or empty

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Freezes a guest's file systems through its agent. A separate process, {@code freeze.sh}, both
- * freezes and thaws, so the guest is thawed even if the agent replies after the backup has ended.
+ * Freezes a VM's file systems through its guest agent. A separate process, {@code freeze.sh}, both
+ * freezes and thaws, so the guest is thawed even if the guest agent replies after the backup has
+ * ended.
  */
 final class Freeze implements AutoCloseable {
   /** The limit for each of three steps: freezing, beginning the job, and thawing. */
@@ -35,7 +36,7 @@ final class Freeze implements AutoCloseable {
     HELD,
     /** They were frozen, but perhaps thawed before the job began. */
     LAPSED,
-    /** The agent refused or timed out. */
+    /** The guest agent refused or timed out. */
     FAILED
   }
 
@@ -68,7 +69,7 @@ final class Freeze implements AutoCloseable {
     return false;
   }
 
-  /** Returns when the guest is frozen, the agent has refused, or the time is up. */
+  /** Returns when the guest is frozen, the guest agent has refused, or the time is up. */
   static Freeze begin(LockedVm vm, Consumer<String> warnings) throws IOException {
     List<String> command =
         new ArrayList<>(List.of("setsid", "sh", "-c", "eval \"$SCRIPT\"", "intarsia-freeze"));
@@ -95,7 +96,8 @@ final class Freeze implements AutoCloseable {
       warnings.accept(
           "the guest agent did not freeze the file systems within "
               + TIMEOUT_SECONDS
-              + " seconds; a background process will thaw the guest as soon as the agent replies");
+              + " seconds; a background process will thaw the VM as soon as its guest agent"
+              + " replies");
     } else {
       warnings.accept("the file systems were not frozen: " + reason(reply));
     }

@@ -6,7 +6,7 @@ trap '' HUP INT TERM PIPE
 # Call it in a subshell, which it replaces: a hung virsh must not keep the lock if this script is killed.
 v() { exec virsh --quiet --connect "$uri" "$@" </dev/null 2>&1 >/dev/null 9>&-; }
 report() { printf '%s\n' "$*" | tr '\n' ' ' && echo; }
-# A frozen agent refuses these queries.
+# A frozen guest agent refuses these queries.
 is_thawed() { { (v domtime "$vm") || (v domhostname "$vm" --source agent); } >/dev/null; }
 
 exec 9>"$directory/intarsia-freeze.lock"

@@ -142,7 +142,7 @@ public record BootTest(
     UnattendedLogin login = new UnattendedLogin(files, machine, options, command != null, scratch);
     Launch launch = login.prepare(clones, notes);
     try (Qemu qemu = Qemu.start(launch, scratch, notes);
-        AgentMonitor agent = new AgentMonitor(qemu.connectAgent())) {
+        GuestAgentMonitor agent = new GuestAgentMonitor(qemu.connectGuestAgent())) {
       GuestClock clock = new GuestClock(System::nanoTime, new HostDelays(qemu)::totalNanos);
       Deadline deadline = clock.after(timeout);
       Verdict verdict = await(qemu, agent, clones, deadline);
@@ -169,10 +169,10 @@ public record BootTest(
     }
   }
 
-  private Verdict await(Qemu qemu, AgentMonitor monitor, Clones clones, Deadline deadline)
+  private Verdict await(Qemu qemu, GuestAgentMonitor monitor, Clones clones, Deadline deadline)
       throws IOException {
     ConsoleLog log = qemu.console().log();
-    AgentMonitor.State agent = monitor.state();
+    GuestAgentMonitor.State agent = monitor.state();
     long agentSince = System.nanoTime();
     int earlierResets = 0; // a first boot may include a reboot
     BootFailure failures = new BootFailure(qemu);

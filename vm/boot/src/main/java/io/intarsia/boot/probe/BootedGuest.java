@@ -12,20 +12,20 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Examines a guest that has come up, through its agent or else SSH. */
+/** Examines a guest that has come up, through its guest agent or else SSH. */
 final class BootedGuest {
   // How long each may take after the login prompt. None of them affects the verdict.
-  private static final Duration AGENT_TIME = Duration.ofSeconds(30);
+  private static final Duration GUEST_AGENT_TIME = Duration.ofSeconds(30);
   private static final Duration LOGIN_TIME = Duration.ofMinutes(2);
   private static final Duration STARTUP_TIME = Duration.ofMinutes(5);
 
   private final Qemu qemu;
-  private final AgentMonitor agent;
+  private final GuestAgentMonitor agent;
   private final UnattendedLogin login;
   private final GuestClock clock;
   private String testOutput = "";
 
-  BootedGuest(Qemu qemu, AgentMonitor agent, UnattendedLogin login, GuestClock clock) {
+  BootedGuest(Qemu qemu, GuestAgentMonitor agent, UnattendedLogin login, GuestClock clock) {
     this.qemu = qemu;
     this.agent = agent;
     this.login = login;
@@ -33,12 +33,13 @@ final class BootedGuest {
   }
 
   /** Returns null if systemd cannot be asked. */
-  @Nullable FailedServices failedServices(boolean hasAgent, Deadline deadline) throws IOException {
+  @Nullable FailedServices failedServices(boolean hasGuestAgent, Deadline deadline)
+      throws IOException {
     try {
-      if (hasAgent) {
-        awaitAgent(clock.after(atMost(AGENT_TIME, deadline)));
+      if (hasGuestAgent) {
+        awaitGuestAgent(clock.after(atMost(GUEST_AGENT_TIME, deadline)));
       }
-      FailedServices failed = agent.runsCommands() ? query(agentShell(), deadline) : null;
+      FailedServices failed = agent.runsCommands() ? query(guestAgentShell(), deadline) : null;
       // The second attempt is for a first boot that ends in a reboot, or restarts the network.
       for (int attempt = 0; failed == null && attempt < 2; attempt++) {
         if (login.await(qemu, clock.after(atMost(LOGIN_TIME, deadline))) != null) {
@@ -53,13 +54,13 @@ final class BootedGuest {
     }
   }
 
-  private void awaitAgent(Deadline deadline) throws IOException {
-    while (agent.state() == AgentMonitor.State.SILENT && !deadline.hasPassed()) {
+  private void awaitGuestAgent(Deadline deadline) throws IOException {
+    while (agent.state() == GuestAgentMonitor.State.SILENT && !deadline.hasPassed()) {
       qemu.pollState();
     }
   }
 
-  private GuestShell agentShell() {
+  private GuestShell guestAgentShell() {
     return new GuestShell((script, timeout) -> agent.output(script, clock.after(timeout)));
   }
 
@@ -76,7 +77,9 @@ final class BootedGuest {
     return Collections.min(List.of(limit, deadline.remaining()));
   }
 
-  /** Runs the user's test. SSH is preferred, because SELinux confines the agent's commands. */
+  /**
+   * Runs the user's test. SSH is preferred, because SELinux confines the guest agent's commands.
+   */
   Verdict test(String command, Duration timeout) throws IOException {
     Duration patience =
         agent.runsCommands() ? Collections.min(List.of(LOGIN_TIME, timeout)) : timeout;
@@ -84,7 +87,7 @@ final class BootedGuest {
     if (obstacle != null && !agent.runsCommands()) {
       return new Verdict(Outcome.UNKNOWN, "cannot log in to run the test command: " + obstacle);
     }
-    GuestShell shell = obstacle == null ? sshShell() : agentShell();
+    GuestShell shell = obstacle == null ? sshShell() : guestAgentShell();
     Deadline deadline = clock.after(timeout);
     GuestShell.Result result = shell.run(command, timeout);
     if (result == null) {

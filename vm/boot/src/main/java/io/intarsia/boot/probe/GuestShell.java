@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Runs scripts as root in a guest, through its agent or SSH. */
+/** Runs scripts as root in a guest, through its guest agent or SSH. */
 record GuestShell(Transport transport) {
   /** With a pipe in place of the file, a background process would keep the script from ending. */
   private static final String CAPTURE =

@@ -1,6 +1,6 @@
 package io.intarsia.boot.probe;
 
-import io.intarsia.boot.probe.AgentMonitor.State;
+import io.intarsia.boot.probe.GuestAgentMonitor.State;
 import io.intarsia.boot.qemu.ConsoleLog;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.time.Duration;
@@ -32,7 +32,7 @@ record Verdict(Outcome outcome, String reason, @Nullable String hostFault) {
    *
    * @param failure what the console or a disk shows
    * @param success what the console shows
-   * @param agentStateAge how long the agent has been in its state
+   * @param agentStateAge how long the guest agent has been in its state
    */
   static @Nullable Verdict of(
       @Nullable String failure, @Nullable String success, State agent, Duration agentStateAge) {

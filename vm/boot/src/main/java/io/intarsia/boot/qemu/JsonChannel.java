@@ -108,7 +108,7 @@ public final class JsonChannel {
         resets.incrementAndGet();
       }
     } catch (IOException e) {
-      // A guest can write anything to the agent's port.
+      // A guest can write anything to the guest agent's port.
     }
   }
 

@@ -34,7 +34,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Qemu implements AutoCloseable {
   public static final String PAUSED =
-      "the VM is paused because the store's file system is full; it resumes when there is free space";
+      "the VM is paused because the store's file system is full; it resumes when there is free"
+          + " space";
 
   static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
@@ -169,8 +170,8 @@ public final class Qemu implements AutoCloseable {
   }
 
   /** Connects to the port of the guest agent, which may never answer. */
-  public JsonChannel connectAgent() throws IOException {
-    SocketChannel agent = connect(QemuCommand.AGENT);
+  public JsonChannel connectGuestAgent() throws IOException {
+    SocketChannel agent = connect(QemuCommand.GUEST_AGENT);
     return new JsonChannel(Channels.newInputStream(agent), Channels.newOutputStream(agent));
   }
 

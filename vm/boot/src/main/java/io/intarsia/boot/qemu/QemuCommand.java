@@ -22,7 +22,7 @@ public final class QemuCommand {
 
   static final String DISKS = "disks.sock";
   static final String SERIAL = "serial.sock";
-  static final String AGENT = "agent.sock";
+  static final String GUEST_AGENT = "agent.sock";
   static final String VARIABLES = "variables.fd";
 
   private static final int SATA_PORTS = 6;
@@ -163,7 +163,7 @@ public final class QemuCommand {
     }
     add("-chardev", "socket,id=serial,server=on,wait=off,path=" + SERIAL);
     add("-serial", "chardev:serial");
-    add("-chardev", "socket,id=agent,server=on,wait=off,path=" + AGENT);
+    add("-chardev", "socket,id=agent,server=on,wait=off,path=" + GUEST_AGENT);
     add("-device", "virtio-serial-pci");
     add("-device", "virtserialport,chardev=agent,name=org.qemu.guest_agent.0");
     add("-device", "virtio-rng-pci");

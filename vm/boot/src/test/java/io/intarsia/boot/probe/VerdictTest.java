@@ -2,7 +2,7 @@ package io.intarsia.boot.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.boot.probe.AgentMonitor.State;
+import io.intarsia.boot.probe.GuestAgentMonitor.State;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import java.util.Map;
  * The blocks of a file system as its journal would leave them. The journal has plain copies of
  * whole blocks, so a replay only changes where a block is.
  *
- * @param copies see {@link Journal.Replay}
+ * @param copies see {@link ReiserJournal.Replay}
  */
 record Volume(
     ByteSource disk,
@@ -44,13 +44,13 @@ record Volume(
       return notReplayed(disk, stored, "it is on another device");
     }
     try {
-      return replayed(disk, stored, Journal.replay(disk, stored));
+      return replayed(disk, stored, ReiserJournal.replay(disk, stored));
     } catch (MalformedException | UnsupportedException e) {
       return notReplayed(disk, stored, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Volume replayed(ByteSource disk, Superblock stored, Journal.Replay replay)
+  private static Volume replayed(ByteSource disk, Superblock stored, ReiserJournal.Replay replay)
       throws IOException {
     if (replay.transactions() == 0) {
       JournalState state = stored.unmounted() ? JournalState.CLEAN : JournalState.REPLAYED;
@@ -71,7 +71,8 @@ record Volume(
     String note =
         "The journal was not replayed: "
             + reason
-            + ". After a crash the last changes are missing here; reiserfsck on a copy may bring them back.";
+            + ". After a crash the last changes are missing here; reiserfsck on a copy may bring"
+            + " them back.";
     return of(disk, stored, Map.of(), JournalState.NOT_REPLAYED, List.of(note));
   }
 

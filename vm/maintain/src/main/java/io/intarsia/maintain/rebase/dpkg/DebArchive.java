@@ -73,7 +73,7 @@ final class DebArchive {
 
   /** Returns the archive's SHA-256. */
   private String write(DpkgPackage pkg, Stanza control, Path file) throws IOException {
-    files.expect(
+    files.prefetch(
         Stream.concat(
                 database.scripts(pkg).values().stream(),
                 database.fileLocations(pkg).values().stream())

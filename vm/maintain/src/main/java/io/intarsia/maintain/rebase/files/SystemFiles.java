@@ -242,7 +242,7 @@ public final class SystemFiles {
   }
 
   /** Announces the files that are read next, in this order. */
-  public void expect(Collection<String> paths) throws IOException {
+  public void prefetch(Collection<String> paths) throws IOException {
     List<DirectoryEntry> entries = new ArrayList<>();
     for (String path : paths) {
       DirectoryEntry entry = stored(path);
@@ -250,7 +250,7 @@ public final class SystemFiles {
         entries.add(entry);
       }
     }
-    tree.expect(entries);
+    tree.prefetch(entries);
   }
 
   /** The bytes of a regular file. */

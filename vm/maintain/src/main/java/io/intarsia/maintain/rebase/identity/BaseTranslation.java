@@ -92,7 +92,8 @@ public final class BaseTranslation {
     }
     if (!keptLogins.isEmpty()) {
       warnings.add(
-          "the base image no longer has these accounts, but they stay because the image has changed them or their home directories; check their groups and sudo rules: "
+          "the base image no longer has these accounts, but they stay because the image has changed"
+              + " them or their home directories; check their groups and sudo rules: "
               + String.join(", ", keptLogins));
     }
     return warnings;
@@ -158,7 +159,7 @@ public final class BaseTranslation {
         }
       }
     }
-    theirs.tree().expect(small);
+    theirs.tree().prefetch(small);
     for (String path : paths) {
       translateFile(path);
     }

@@ -43,7 +43,7 @@ public final class MergeApplier {
   private void run(MergePlan plan, ImageFiles root, boolean replaces, Progress progress)
       throws IOException {
     progress.begin("merging files", bytes(plan));
-    theirs.expect(
+    theirs.prefetch(
         plan.changes().stream().filter(Change.Copy.class::isInstance).map(Change::path).toList());
     SystemPatch patch = new SystemPatch(root);
     try {

@@ -134,7 +134,7 @@ final class RpmArchive {
         paths.add(theirs.locate(file));
       }
     }
-    theirs.files().expect(paths);
+    theirs.files().prefetch(paths);
     for (List<Integer> links : inodes.values()) {
       for (int index : links) {
         out.write(SystemFiles.bytes(member(index, links)));

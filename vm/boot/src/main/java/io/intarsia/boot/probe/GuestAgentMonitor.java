@@ -13,10 +13,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
 
 /**
- * Asks the guest agent for the system's state until closed. The agent can answer early in the boot
- * and in emergency mode, so its answer alone proves little.
+ * Asks the guest agent for the system's state until closed. The guest agent can answer early in the
+ * boot and in emergency mode, so its answer alone proves little.
  */
-final class AgentMonitor implements AutoCloseable {
+final class GuestAgentMonitor implements AutoCloseable {
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration STATE_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ final class AgentMonitor implements AutoCloseable {
     STARTING,
     RUNNING,
     EMERGENCY,
-    /** The agent answers, but may not run commands, or the guest has no systemd. */
+    /** The guest agent answers, but may not run commands, or the guest has no systemd. */
     OPAQUE
   }
 
@@ -35,7 +35,7 @@ final class AgentMonitor implements AutoCloseable {
   private volatile State state = State.SILENT;
   private long round;
 
-  AgentMonitor(JsonChannel agent) {
+  GuestAgentMonitor(JsonChannel agent) {
     this.agent = agent;
     this.thread = Thread.ofPlatform().daemon().name("guest-agent").unstarted(this::watch);
     thread.start();
@@ -83,7 +83,7 @@ final class AgentMonitor implements AutoCloseable {
     }
   }
 
-  /** Skips late replies to earlier commands. Returns whether the agent answers. */
+  /** Skips late replies to earlier commands. Returns whether the guest agent answers. */
   private boolean synchronize() throws IOException {
     String id = Long.toString(++round);
     return agent.call(
@@ -94,7 +94,7 @@ final class AgentMonitor implements AutoCloseable {
         != null;
   }
 
-  /** Returns a program's output, which is empty if the agent refuses; null on a timeout. */
+  /** Returns a program's output, which is empty if the guest agent refuses; null on a timeout. */
   private @Nullable String execute(String arguments, Deadline deadline) throws IOException {
     JsonNode started =
         agent.call("guest-exec", arguments + ",\"capture-output\":true", REPLY_TIMEOUT);

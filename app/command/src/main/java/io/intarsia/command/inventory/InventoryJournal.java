@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Records which inventory files are complete, so that the next run need not read them. Each line
  * has a name, URL-encoded values and a digest. A file without a valid line is written again.
  */
-final class Journal {
+final class InventoryJournal {
   private final Path file;
   private final Map<String, String> lines = new HashMap<>();
 
@@ -30,7 +30,7 @@ final class Journal {
    *
    * @param kept the files that are still needed; other entries are dropped
    */
-  Journal(Path inventory, Set<String> kept) throws IOException {
+  InventoryJournal(Path inventory, Set<String> kept) throws IOException {
     file = inventory.resolve(".inventory");
     for (String line : read()) {
       int digest = line.lastIndexOf(' ');

@@ -16,7 +16,7 @@ import java.util.Map;
  * consist of a descriptor, whole blocks and a commit block. The header after the ring identifies
  * the first transaction that may not have been flushed.
  */
-final class Journal {
+final class ReiserJournal {
   /** The usual journal has 8192 blocks. Linux allows at most 65,536 on the same disk. */
   private static final int MAX_REPLACED = 1 << 16;
 
@@ -50,7 +50,7 @@ final class Journal {
   /** The number of replayed transactions, and the journal block that replaces each block. */
   record Replay(int transactions, Map<Long, Long> copies) {}
 
-  private Journal(ByteSource disk, Superblock superblock) {
+  private ReiserJournal(ByteSource disk, Superblock superblock) {
     this.disk = disk;
     this.superblock = superblock;
     this.targetsPerBlock = (superblock.blockSize() - DESCRIPTOR_TARGETS - DESCRIPTOR_END) / 4;
@@ -58,7 +58,7 @@ final class Journal {
 
   /** Replays a journal on the same disk. */
   static Replay replay(ByteSource disk, Superblock superblock) throws IOException {
-    return new Journal(disk, superblock).replay();
+    return new ReiserJournal(disk, superblock).replay();
   }
 
   private Replay replay() throws IOException {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * back and appends them, while a flush syncs the overlay and then waits for that thread. So no data
  * piles up in memory, and concurrent flushes share an append. Thread-safe.
  */
-public final class Journal {
+public final class FlushJournal {
   /** From this many bytes on, writes are sent ahead of a flush. */
   private static final long AHEAD_BYTES = 4 << 20;
 
@@ -51,7 +51,7 @@ public final class Journal {
 
   private final LayeredDisk disk;
   private final JournalWriter writer;
-  private final Set<Journal> all;
+  private final Set<FlushJournal> all;
 
   /** The writes that may be in the overlay, but are not marked yet. */
   private final AtomicInteger writing = new AtomicInteger();
@@ -88,13 +88,13 @@ public final class Journal {
    * @param position where the journal had all that the overlay has; null if that is unknown
    * @param all the open journals of this process, a concurrent set that this one joins
    */
-  public Journal(
+  public FlushJournal(
       LiveJournals journals,
       LiveRecord live,
       LayeredDisk disk,
       StoreKeys keys,
       @Nullable Position position,
-      Set<Journal> all)
+      Set<FlushJournal> all)
       throws IOException {
     this.all = all;
     this.disk = disk;
@@ -172,7 +172,7 @@ public final class Journal {
     disk.flush();
     boolean wasServing = DiskServers.areRunning();
     try {
-      while (!await(target) || !all.stream().allMatch(Journal::awaitConfirmation)) {
+      while (!await(target) || !all.stream().allMatch(FlushJournal::awaitConfirmation)) {
         Duration waited = noteWait(startNanos);
         Requester.requireConnected();
         if (wasServing
