@@ -20,6 +20,7 @@ import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.RepairResult;
+import io.intarsia.library.similarity.SharedBytes;
 import io.intarsia.packages.OperatingSystem;
 import io.intarsia.server.job.JobLine;
 import java.io.IOException;
@@ -51,6 +52,7 @@ final class KeyTables {
    */
   private static final Map<Class<?>, String> RESULTS =
       Map.ofEntries(
+          Map.entry(SharedBytes.Other.class, "similar"),
           Map.entry(JobLine.class, "job-line"),
           Map.entry(HealResult.class, "heal"),
           Map.entry(VerifyResult.class, "verify"),

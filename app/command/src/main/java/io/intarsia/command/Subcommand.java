@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Elements;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
@@ -84,6 +85,12 @@ public abstract class Subcommand extends Command {
   protected final <T> void printList(
       List<T> items, Function<T, Record> element, Printer<TextOutput> asText) throws IOException {
     printResult(() -> items.stream().map(element).toList(), asText);
+  }
+
+  /** Prints a list as it is produced. */
+  protected final void printStream(Elements<Record> elements, Printer<TextOutput> asText)
+      throws IOException {
+    printResult(() -> elements, asText);
   }
 
   /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */

@@ -1,7 +1,8 @@
 package io.intarsia.command;
 
 import io.intarsia.catalog.Gap;
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.report.NotExaminedKeys;
+import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.coverage.Question;
@@ -16,14 +17,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of versions that a command's result does not cover, and the warnings about them. */
 public final class UnexaminedParts {
-  /** The key that reports them in a JSON list, which has no {@code warnings}. */
-  private static final String KEY = "notExamined";
 
   private final Intarsia program;
   private final LibraryServices library;
@@ -141,20 +140,16 @@ public final class UnexaminedParts {
     }
   }
 
-  /** Adds some of the parts, and their gaps, to an open JSON object. */
-  public JsonOutput json(JsonOutput json, List<Unexamined> some) {
+  /** The keys that report some of the parts, and their gaps, in a JSON list. */
+  public NotExaminedKeys keys(List<Unexamined> some) {
     List<Gap> marked = program.gaps().accepted().mark(some.stream().map(Unexamined::gap).toList());
-    return some.isEmpty()
-        ? json
-        : json.put(KEY, some.stream().map(Unexamined::text).toList())
-            .putGaps(marked.stream().filter(gaps::contains).toList());
+    return new NotExaminedKeys(
+        JsonKeys.unlessEmpty(some.stream().map(Unexamined::text).toList()),
+        JsonKeys.unlessEmpty(marked.stream().filter(gaps::contains).toList()));
   }
 
-  /** Adds one element for each part to an open JSON list; {@code begin} writes its usual keys. */
-  public void addTo(JsonOutput json, Consumer<Unexamined> begin) {
-    for (Unexamined part : parts) {
-      begin.accept(part);
-      json(json, List.of(part)).endObject();
-    }
+  /** One more element of a JSON list for each part. */
+  public List<Record> elements(BiFunction<Unexamined, NotExaminedKeys, Record> element) {
+    return parts.stream().map(part -> element.apply(part, keys(List.of(part)))).toList();
   }
 }

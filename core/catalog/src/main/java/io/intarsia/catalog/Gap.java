@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Work that was asked for but left out, and that can change the result. A command exits with status
  * 5 unless its gaps are accepted.
  *
+ * @param kind such as {@code partition}, {@code mount} or {@code disk}
  * @param image the image or VM that it concerns; empty if it concerns none
  * @param version the version's number, or null if it concerns no particular version
  * @param name what was left out, such as a partition, a disk or a package

@@ -5,6 +5,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.report.ChangedLinesReport;
+import io.intarsia.command.report.ChangedLinesReport.ChangedLinesJson;
 import io.intarsia.command.report.ComparisonReport;
 import io.intarsia.command.report.PackageChangesReport;
 import io.intarsia.command.terminal.Argument;
@@ -123,13 +124,12 @@ public final class CompareCommand extends LibraryCommand {
   }
 
   private void countLines(LibraryServices library, UnexaminedParts unexamined) throws IOException {
-    printResult(
-        json -> {
-          json.array();
-          patch(library, each -> ChangedLinesReport.json(json, each));
-          unexamined.addTo(
-              json, _ -> json.object().put("path", "").put("added", 0).put("removed", 0));
-          json.endArray();
+    printStream(
+        out -> {
+          patch(library, each -> out.accept(ChangedLinesJson.of(each)));
+          unexamined
+              .elements((_, keys) -> new ChangedLinesJson(new byte[0], 0L, 0L, keys))
+              .forEach(out);
         },
         text -> {
           ChangedLinesReport report = new ChangedLinesReport(text);

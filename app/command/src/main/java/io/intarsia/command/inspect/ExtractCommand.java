@@ -7,11 +7,11 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.ResultLimit;
 import io.intarsia.command.UnexaminedParts;
+import io.intarsia.command.report.CompareJson.PathJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.FileArguments;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.LibraryServices;
@@ -269,7 +269,7 @@ public final class ExtractCommand extends LibraryCommand {
     }
     ExtractResult result = extract(library);
     result.notKept().forEach(notKept -> warnOnce(notKept.toString()));
-    printIfJson(json -> json(json, result));
+    printIfJson(() -> ExtractJson.of(paths(), directory(), result));
     if (!result.damaged().isEmpty()) {
       noteDamage(result);
       return ExitStatus.DAMAGE_FOUND;
@@ -283,26 +283,6 @@ public final class ExtractCommand extends LibraryCommand {
               + "' (see above); everything else was extracted");
     }
     return ExitStatus.DONE;
-  }
-
-  private void json(JsonOutput json, ExtractResult result) {
-    json.object().putName("path", path.get().path()).array("paths");
-    for (PathReference each : paths()) {
-      json.object().putName("path", each.path()).endObject();
-    }
-    json.endArray().put("directory", directory()).array("notKept");
-    for (ExtractResult.NotKept notKept : result.notKept()) {
-      json.object()
-          .put("what", notKept.what())
-          .put("files", notKept.files())
-          .putName("path", notKept.first())
-          .endObject();
-    }
-    json.endArray().put("missing", result.missing()).array("damaged");
-    for (byte[] damaged : result.damaged()) {
-      json.object().putName("path", damaged).endObject();
-    }
-    json.endArray().put("damagedLeftOut", result.damagedLeftOut()).endObject();
   }
 
   private void noteDamagedFiles(ExtractResult result) {
@@ -320,4 +300,38 @@ public final class ExtractCommand extends LibraryCommand {
             + directory()
             + "'; everything else was extracted. Run 'intarsia verify' for details");
   }
+
+  /// @param path the first requested path
+  /// @param paths all requested paths
+  /// @param directory the destination
+  /// @param missing files that could not be written; if there are any, the exit status is 1
+  /// @param damaged files skipped because of data loss, and directories that may be incomplete; if
+  ///   there are any, the exit status is 3
+  /// @param damagedLeftOut entries omitted beyond the limit of 500,000
+  record ExtractJson(
+      byte[] path,
+      List<PathJson> paths,
+      String directory,
+      List<NotKeptJson> notKept,
+      long missing,
+      List<DamagedFileJson> damaged,
+      long damagedLeftOut) {
+    static ExtractJson of(List<PathReference> paths, String directory, ExtractResult result) {
+      return new ExtractJson(
+          paths.getFirst().path(),
+          paths.stream().map(each -> new PathJson(each.path())).toList(),
+          directory,
+          result.notKept().stream()
+              .map(each -> new NotKeptJson(each.what(), each.files(), each.first()))
+              .toList(),
+          result.missing(),
+          result.damaged().stream().map(DamagedFileJson::new).toList(),
+          result.damagedLeftOut());
+    }
+  }
+
+  /// @param path the first affected file
+  private record NotKeptJson(String what, long files, byte[] path) {}
+
+  private record DamagedFileJson(byte[] path) {}
 }

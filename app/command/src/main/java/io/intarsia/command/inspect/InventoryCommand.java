@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.inventory.InventoryExport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.FileArguments;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Question;
@@ -64,16 +63,14 @@ public final class InventoryCommand extends LibraryCommand {
 
   private void report(InventoryExport.Result result) throws IOException {
     if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("directory", directory.get())
-            .put("versions", result.versions())
-            .put("packages", result.packages())
-            .put("files", result.files())
-            .put("added", result.added())
-            .put("removed", result.removed())
-            .endObject();
-      }
+      printIfJson(() ->
+          new InventoryJson(
+              directory.get(),
+              result.versions(),
+              result.packages(),
+              result.files(),
+              result.added(),
+              result.removed()));
     } else {
       String end = partsOnly.get() ? "/   " : ".csv";
       try (TextOutput text = report()) {
@@ -84,4 +81,12 @@ public final class InventoryCommand extends LibraryCommand {
       }
     }
   }
+
+  /// @param versions rows in that table, or in all its parts
+  /// @param packages likewise
+  /// @param files likewise
+  /// @param added versions whose parts this run wrote
+  /// @param removed versions whose parts it deleted
+  private record InventoryJson(
+      String directory, long versions, long packages, long files, long added, long removed) {}
 }

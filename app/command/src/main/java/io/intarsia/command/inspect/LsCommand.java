@@ -6,6 +6,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.ResultLimit;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.report.FileReport;
+import io.intarsia.command.report.FileReport.FileJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
@@ -55,18 +56,15 @@ public final class LsCommand extends LibraryCommand {
             .warn();
     List<Unexamined> warned = unexamined.all();
     List<Unexamined> unreported = new ArrayList<>(warned);
-    printResult(
-        json -> {
-          json.array();
-          list(
-              library,
-              warned,
-              file -> {
-                unexamined.json(FileReport.json(json.object(), file), unreported).endObject();
-                unreported.clear();
-              });
-          json.endArray();
-        },
+    printStream(
+        out ->
+            list(
+                library,
+                warned,
+                file -> {
+                  out.accept(FileJson.of(file, unexamined.keys(unreported)));
+                  unreported.clear();
+                }),
         text -> list(library, warned, file -> FileReport.text(text, file)));
     return ExitStatus.DONE;
   }

@@ -6,7 +6,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Question;
 import io.intarsia.library.history.VersionSummary;
@@ -15,6 +14,7 @@ import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -89,16 +89,10 @@ public final class PackagesCommand extends LibraryCommand {
     if (report.isEmpty() && !program.json()) {
       program.hint("no packages found");
     } else {
-      printResult(json -> json(json, report, unexamined), report::text);
+      printResult(() -> json(report, unexamined), report::text);
     }
     unexamined.warn();
     return ExitStatus.DONE;
-  }
-
-  static void json(JsonOutput json, PackagesReport report, UnexaminedParts unexamined) {
-    report.json(json.array());
-    unexamined.addTo(json, _ -> report.beginEmpty(json));
-    json.endArray();
   }
 
   private void add(
@@ -122,5 +116,11 @@ public final class PackagesCommand extends LibraryCommand {
                 && group
                     .toLowerCase(Locale.ROOT)
                     .contains(section.get().toLowerCase(Locale.ROOT))));
+  }
+
+  static List<Record> json(PackagesReport report, UnexaminedParts unexamined) {
+    List<Record> all = new ArrayList<>(report.json());
+    all.addAll(unexamined.elements((_, keys) -> report.none(keys)));
+    return all;
   }
 }

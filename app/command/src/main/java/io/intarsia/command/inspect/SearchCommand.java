@@ -5,7 +5,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.ResultLimit;
 import io.intarsia.command.UnexaminedParts;
-import io.intarsia.command.report.FileReport;
+import io.intarsia.command.report.HitJson;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.report.SearchReport;
 import io.intarsia.command.terminal.Argument;
@@ -29,7 +29,6 @@ import io.intarsia.library.search.SearchVisitor;
 import io.intarsia.library.search.UnhashedFiles;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +180,7 @@ public final class SearchCommand extends LibraryCommand {
               ? "no version has a matching package"
               : "no version has all of these packages");
     } else {
-      printResult(json -> PackagesCommand.json(json, report, unexamined), report::text);
+      printResult(() -> PackagesCommand.json(report, unexamined), report::text);
     }
   }
 
@@ -198,9 +197,9 @@ public final class SearchCommand extends LibraryCommand {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        search(library, query, isSelected, hit -> beginHit(json, hit).endObject());
+        search(library, query, isSelected, hit -> json.add(HitJson.of(hit)));
         addUnhashed(library, query, isSelected, unexamined);
-        unexamined.addTo(json, part -> beginEmptyHit(json, part));
+        unexamined.elements(HitJson::none).forEach(json::add);
         json.endArray();
       }
     } else {
@@ -273,34 +272,5 @@ public final class SearchCommand extends LibraryCommand {
     refuseIf(
         setuid.get() && !mode.isAbsent(),
         "--setuid and --mode are mutually exclusive; --setuid is the same as --mode=-4000");
-  }
-
-  /** Writes a search hit as a JSON object, and leaves it open for more keys. */
-  public static JsonOutput beginHit(JsonOutput json, SearchHit hit) {
-    json.object()
-        .put("image", hit.image())
-        .put("version", hit.version())
-        .put("partition", hit.partition());
-    if (hit.guestPath() != null) {
-      json.putName("guestPath", hit.guestPath());
-    }
-    return FileReport.json(json, hit.file());
-  }
-
-  /** Like {@link #beginHit}, for an element that names a part of a version instead of a file. */
-  public static JsonOutput beginEmptyHit(JsonOutput json, Unexamined part) {
-    return json.object()
-        .put("image", part.version().name())
-        .put("version", Objects.requireNonNull(part.version().version()))
-        .put("partition", part.partition())
-        .put("path", "")
-        .put("type", "")
-        .put("mode", "0000")
-        .put("uid", 0)
-        .put("gid", 0)
-        .put("size", 0)
-        .put("mtime", "1970-01-01T00:00:00Z")
-        .put("sha256", (String) null)
-        .put("target", (String) null);
   }
 }

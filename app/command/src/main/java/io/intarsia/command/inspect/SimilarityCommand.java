@@ -5,10 +5,10 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.report.JobResult;
+import io.intarsia.command.report.NotExaminedKeys;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -77,28 +77,9 @@ public final class SimilarityCommand extends LibraryCommand {
       unexamined.of(each);
     }
     unexamined.asGaps(Question.TREE);
-    printList(all, (json, each) -> json(json, each, unexamined), text -> text(text, all));
+    printList(all, each -> SimilarityJson.of(each, unexamined), text -> text(text, all));
     unexamined.warn();
     return ExitStatus.DONE;
-  }
-
-  private static void json(JsonOutput json, SharedBytes each, UnexaminedParts parts) {
-    json.object()
-        .put("name", each.name())
-        .put("versions", each.versions().stream().map(ImageReference::toString).toList())
-        .put("bytes", each.bytes())
-        .put("sharedBytes", each.sharedBytes())
-        .array("others");
-    for (SharedBytes.Other other : each.others()) {
-      json.object()
-          .put("name", other.name())
-          .put("bytes", other.bytes())
-          .put("sharedBytes", other.sharedBytes())
-          .endObject();
-    }
-    List<Unexamined> own =
-        parts.all().stream().filter(part -> each.versions().contains(part.version())).toList();
-    parts.json(json.endArray(), own).endObject();
   }
 
   /** For each image, the data shared with any other, and the most similar image. */
@@ -146,5 +127,31 @@ public final class SimilarityCommand extends LibraryCommand {
 
   private static String percent(long part, long whole) {
     return whole == 0 ? "" : Math.round(100.0 * part / whole) + "%";
+  }
+
+  /// @param name `NAME@V`; with `--by system`, the operating system, such as `debian 12`, or empty
+  ///   if none was found
+  /// @param versions each `NAME@V` in this group
+  /// @param bytes total size of its files
+  /// @param sharedBytes bytes shared with at least one other entry
+  /// @param others up to 100, most shared first
+  record SimilarityJson(
+      String name,
+      List<ImageReference> versions,
+      long bytes,
+      long sharedBytes,
+      List<SharedBytes.Other> others,
+      NotExaminedKeys notExaminedKeys) {
+    static SimilarityJson of(SharedBytes each, UnexaminedParts parts) {
+      List<Unexamined> own =
+          parts.all().stream().filter(part -> each.versions().contains(part.version())).toList();
+      return new SimilarityJson(
+          each.name(),
+          each.versions(),
+          each.bytes(),
+          each.sharedBytes(),
+          each.others(),
+          parts.keys(own));
+    }
   }
 }

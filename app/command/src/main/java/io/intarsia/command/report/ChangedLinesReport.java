@@ -1,9 +1,9 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.patch.FilePatch;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the number of changed lines per file and in total. */
 public final class ChangedLinesReport {
@@ -29,11 +29,17 @@ public final class ChangedLinesReport {
     text.line(files + " files differ, " + added + " lines added, " + removed + " removed");
   }
 
-  public static void json(JsonOutput json, FilePatch each) {
-    json.object()
-        .putName("path", each.path())
-        .putOptional("added", each.text() ? each.added() : null)
-        .putOptional("removed", each.text() ? each.removed() : null)
-        .endObject();
+  /// @param path as in [compare](#compare)
+  /// @param added line counts; null for a binary file
+  /// @param removed line counts; null for a binary file
+  public record ChangedLinesJson(
+      byte[] path, @Nullable Long added, @Nullable Long removed, NotExaminedKeys notExaminedKeys) {
+    public static ChangedLinesJson of(FilePatch each) {
+      return new ChangedLinesJson(
+          each.path(),
+          each.text() ? each.added() : null,
+          each.text() ? each.removed() : null,
+          NotExaminedKeys.NONE);
+    }
   }
 }

@@ -1,11 +1,13 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.view.ListedFile;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 public final class FileReport {
   private static final int SIZE_WIDTH = 10;
@@ -15,32 +17,6 @@ public final class FileReport {
   private static final int STICKY = 01000;
 
   private FileReport() {}
-
-  /** Adds a file's keys to the open object. */
-  public static JsonOutput json(JsonOutput json, ListedFile file) {
-    json.putName("path", file.path())
-        .put("type", file.type().label())
-        .put("mode", octal(file.mode()))
-        .put("uid", file.uid())
-        .put("gid", file.gid())
-        .put("size", file.size())
-        .put("mtime", FileTime.rfc3339(file))
-        .put("sha256", file.sha256())
-        .putName("target", file.target());
-    if (!FileTime.isInRange(file)) {
-      json.put("mtimeSeconds", file.mtimeSeconds());
-    }
-    if (file.absence() != null) {
-      json.put("unreadable", file.absence().label());
-    }
-    if (file.mountProblem() != null) {
-      json.put("mountProblem", file.mountProblem());
-    }
-    if (isDevice(file)) {
-      json.put("deviceMajor", file.deviceMajor()).put("deviceMinor", file.deviceMinor());
-    }
-    return json;
-  }
 
   public static void text(TextOutput text, ListedFile file) throws IOException {
     text.print(modeLetters(file.type(), file.mode())).print(" ");
@@ -102,5 +78,75 @@ public final class FileReport {
 
   private static String padded(String text, int width) {
     return " ".repeat(Math.max(0, width - text.length())) + text;
+  }
+
+  /// @param path relative to the root of its file system; for `ls` without a partition, to the
+  ///   guest's root
+  /// @param type `file`, `dir`, `symlink`, `char`, `block`, `fifo` or `socket`
+  /// @param mode octal: `0755`
+  /// @param mtime clamped to the years 0 to 9999
+  /// @param sha256 of a regular file, [if known](../guides/search.md#large-files)
+  /// @param target target of a symbolic link; empty if encrypted
+  /// @param mtimeSeconds seconds since 1970, if `mtime` was clamped
+  /// @param unreadable why the contents are unavailable: `encrypted`, `deduplicated`, `cloud`,
+  ///   `archived` or `elsewhere`
+  /// @param mountProblem why the file system that `/etc/fstab` mounts here is not shown
+  /// @param deviceMajor for a device file
+  /// @param deviceMinor for a device file
+  public record FileJson(
+      byte[] path,
+      String type,
+      String mode,
+      long uid,
+      long gid,
+      long size,
+      String mtime,
+      @Nullable String sha256,
+      byte @Nullable [] target,
+      Optional<Long> mtimeSeconds,
+      Optional<String> unreadable,
+      Optional<String> mountProblem,
+      Optional<Integer> deviceMajor,
+      Optional<Integer> deviceMinor,
+      NotExaminedKeys notExaminedKeys) {
+    public static FileJson of(ListedFile file, NotExaminedKeys notExamined) {
+      Optional<ListedFile> device = Optional.of(file).filter(FileReport::isDevice);
+      return new FileJson(
+          file.path(),
+          file.type().label(),
+          octal(file.mode()),
+          file.uid(),
+          file.gid(),
+          file.size(),
+          FileTime.rfc3339(file),
+          file.sha256(),
+          file.target(),
+          FileTime.isInRange(file) ? Optional.empty() : Optional.of(file.mtimeSeconds()),
+          Optional.ofNullable(file.absence()).map(absence -> absence.label()),
+          Optional.ofNullable(file.mountProblem()),
+          device.map(ListedFile::deviceMajor),
+          device.map(ListedFile::deviceMinor),
+          notExamined);
+    }
+
+    /** An element that names no file. */
+    static FileJson none(NotExaminedKeys notExamined) {
+      return new FileJson(
+          new byte[0],
+          "",
+          "0000",
+          0,
+          0,
+          0,
+          Instant.EPOCH.toString(),
+          null,
+          null,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          notExamined);
+    }
   }
 }

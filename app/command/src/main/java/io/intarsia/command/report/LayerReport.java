@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.layers.Layer;
@@ -29,13 +30,11 @@ public final class LayerReport {
   public record LayerJson(Path file, String version, boolean wasThere, long bytes) {
     /** Empty without {@code --layers}. */
     public static Optional<List<LayerJson>> of(List<Layer> layers) {
-      return layers.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              layers.stream()
-                  .map(layer ->
-                      new LayerJson(layer.file(), layer.version(), layer.wasThere(), layer.bytes()))
-                  .toList());
+      return JsonKeys.unlessEmpty(
+          layers.stream()
+              .map(layer ->
+                  new LayerJson(layer.file(), layer.version(), layer.wasThere(), layer.bytes()))
+              .toList());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.report.PackagesReport.OtherSystemJson;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.compare.PackageComparison.Change;
@@ -9,40 +9,10 @@ import io.intarsia.packages.OtherSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 public record PackageChangesReport(PackageComparison comparison) {
-  public void json(JsonOutput json) {
-    json.object().array("added");
-    comparison.added().forEach(each -> json(json, null, each));
-    json.endArray().array("removed");
-    comparison.removed().forEach(each -> json(json, each, null));
-    json.endArray();
-    json(json, "upgraded", comparison.upgraded());
-    json(json, "downgraded", comparison.downgraded());
-    json.endObject();
-  }
-
-  private static void json(JsonOutput json, String key, List<Change> changes) {
-    json.array(key);
-    changes.forEach(change -> json(json, change.from(), change.to()));
-    json.endArray();
-  }
-
-  private static void json(
-      JsonOutput json, @Nullable InstalledPackage from, @Nullable InstalledPackage to) {
-    InstalledPackage software = to != null ? to : from;
-    if (software != null) {
-      json.object()
-          .put("name", software.name())
-          .put("architecture", software.architecture())
-          .put("manager", software.manager())
-          .put("from", from == null ? null : from.version())
-          .put("to", to == null ? null : to.version());
-      PackagesReport.addOtherSystem(json, software);
-      json.endObject();
-    }
-  }
 
   public void text(TextOutput text) throws IOException {
     List<String[]> rows = new ArrayList<>();
@@ -73,5 +43,51 @@ public record PackageChangesReport(PackageComparison comparison) {
     String system =
         each.otherSystem() == null ? "" : " (" + OtherSystem.label(each.otherSystem()) + ")";
     return new String[] {what, each.manager(), each.name() + system, from, to};
+  }
+
+  private record ComparePackagesJson(
+      List<PackageChangeJson> added,
+      List<PackageChangeJson> removed,
+      List<PackageChangeJson> upgraded,
+      List<PackageChangeJson> downgraded) {}
+
+  public Record json() {
+    return new ComparePackagesJson(
+        comparison.added().stream()
+            .map(each -> PackageChangeJson.of(each, null, each.version()))
+            .toList(),
+        comparison.removed().stream()
+            .map(each -> PackageChangeJson.of(each, each.version(), null))
+            .toList(),
+        comparison.upgraded().stream().map(PackageChangeJson::of).toList(),
+        comparison.downgraded().stream().map(PackageChangeJson::of).toList());
+  }
+
+  /// @param name as in [package](#package)
+  /// @param architecture as in [package](#package)
+  /// @param manager as in [package](#package)
+  /// @param from its version in the first image
+  /// @param to in the second
+  record PackageChangeJson(
+      String name,
+      String architecture,
+      String manager,
+      @Nullable String from,
+      @Nullable String to,
+      Optional<OtherSystemJson> otherSystem) {
+    static PackageChangeJson of(
+        InstalledPackage software, @Nullable String from, @Nullable String to) {
+      return new PackageChangeJson(
+          software.name(),
+          software.architecture(),
+          software.manager(),
+          from,
+          to,
+          OtherSystemJson.of(software));
+    }
+
+    static PackageChangeJson of(Change change) {
+      return of(change.to(), change.from().version(), change.to().version());
+    }
   }
 }

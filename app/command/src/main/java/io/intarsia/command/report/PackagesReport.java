@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Lists each package once, with the versions that contain it. */
 public final class PackagesReport {
@@ -65,57 +67,6 @@ public final class PackagesReport {
     return packages.isEmpty();
   }
 
-  /** Adds the packages to an open list. */
-  public void json(JsonOutput json) {
-    for (Installed each : packages.values()) {
-      begin(json, each).endObject();
-    }
-  }
-
-  /** Begins an element that names no package. */
-  public void beginEmpty(JsonOutput json) {
-    begin(
-        json,
-        new Installed(
-            new InstalledPackage("", "", "", "", null, null, null, null, "", null, null, null),
-            Map.of()));
-  }
-
-  private JsonOutput begin(JsonOutput json, Installed each) {
-    InstalledPackage software = each.first;
-    json.object()
-        .put("name", software.name())
-        .put("version", software.version())
-        .put("architecture", software.architecture())
-        .put("manager", software.manager())
-        .put("source", software.source())
-        .put("sourceVersion", software.sourceVersion())
-        .put("section", software.section())
-        .put("licence", software.licence())
-        .put("path", software.path());
-    addOtherSystem(json, software);
-    if (withImages) {
-      json.array("images");
-      each.versions.forEach(
-          (image, versions) -> versions.forEach(version -> json.add(image + "@" + version)));
-      json.endArray();
-    }
-    return json;
-  }
-
-  /** Adds a key to the open object if the package is not part of the system that boots. */
-  public static void addOtherSystem(JsonOutput json, InstalledPackage each) {
-    OtherSystem other = each.otherSystem();
-    if (other != null) {
-      json.object("otherSystem")
-          .put("partition", other.partition())
-          .put("id", other.system().id())
-          .put("name", other.system().name())
-          .put("release", other.system().release())
-          .endObject();
-    }
-  }
-
   public void text(TextOutput text) throws IOException {
     new Columns<Installed>()
         .left("MANAGER", each -> each.first.manager())
@@ -129,5 +80,80 @@ public final class PackagesReport {
             withImages ? "IMAGES" : "",
             each -> withImages ? VersionNumbers.byImage(each.versions) : "")
         .print(text, packages.values());
+  }
+
+  /// @param version in the package manager's format, with epoch and revision
+  /// @param architecture in the package manager's naming, or empty
+  /// @param manager `dpkg`, `rpm`, `apk`, `pacman`, `opkg`, `windows`, `python`, `node`, `java`,
+  ///   `ruby` or `go`
+  /// @param source the source package's name, if different
+  /// @param sourceVersion its version, if different
+  /// @param section category, such as `database`
+  /// @param licence as declared by the package
+  /// @param path the file that records the package, within its file system
+  /// @param images with `packages --all` and `search --package`: each `NAME@V` that contains it
+  private record PackageJson(
+      String name,
+      String version,
+      String architecture,
+      String manager,
+      @Nullable String source,
+      @Nullable String sourceVersion,
+      @Nullable String section,
+      @Nullable String licence,
+      String path,
+      Optional<OtherSystemJson> otherSystem,
+      Optional<List<String>> images,
+      NotExaminedKeys notExaminedKeys) {}
+
+  public List<Record> json() {
+    return packages.values().stream().map(each -> json(each, NotExaminedKeys.NONE)).toList();
+  }
+
+  /** An element that names no package. */
+  public Record none(NotExaminedKeys notExamined) {
+    var none = new InstalledPackage("", "", "", "", null, null, null, null, "", null, null, null);
+    return json(new Installed(none, Map.of()), notExamined);
+  }
+
+  private Record json(Installed each, NotExaminedKeys notExamined) {
+    InstalledPackage software = each.first;
+    List<String> images = new ArrayList<>();
+    each.versions.forEach(
+        (image, versions) -> versions.forEach(version -> images.add(image + "@" + version)));
+    return new PackageJson(
+        software.name(),
+        software.version(),
+        software.architecture(),
+        software.manager(),
+        software.source(),
+        software.sourceVersion(),
+        software.section(),
+        software.licence(),
+        software.path(),
+        OtherSystemJson.of(software),
+        withImages ? Optional.of(images) : Optional.empty(),
+        notExamined);
+  }
+
+  public static void addOtherSystem(JsonOutput json, InstalledPackage each) {
+    OtherSystemJson.of(each).ifPresent(other -> json.putRecord("otherSystem", other));
+  }
+
+  /// @param partition the partition or volume with its root file system
+  /// @param id as in [system](#system)
+  /// @param name as in [system](#system)
+  public record OtherSystemJson(
+      String partition, String id, String name, @Nullable String release) {
+    /** Empty if the package is part of the system that boots. */
+    public static Optional<OtherSystemJson> of(InstalledPackage each) {
+      return Optional.ofNullable(each.otherSystem())
+          .map(other ->
+              new OtherSystemJson(
+                  other.partition(),
+                  other.system().id(),
+                  other.system().name(),
+                  other.system().release()));
+    }
   }
 }

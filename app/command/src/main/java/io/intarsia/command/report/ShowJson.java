@@ -6,6 +6,7 @@ import io.intarsia.command.report.OptionsReport.PatchOptionJson;
 import io.intarsia.command.report.OriginReport.SourceJson;
 import io.intarsia.command.report.SoftwareReport.SoftwareKeys;
 import io.intarsia.command.report.VersionsReport.VersionJson;
+import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.manifest.PlaceEntry.Segment;
@@ -137,7 +138,7 @@ public record ShowJson(
       Optional<List<SegmentJson>> segments) {
     static PartitionJson of(PartitionDetails partition) {
       FileSystemDetails filesystem = partition.filesystem();
-      List<SegmentJson> segments = partition.segments().stream().map(SegmentJson::of).toList();
+
       return new PartitionJson(
           partition.name(),
           partition.kind(),
@@ -151,7 +152,7 @@ public record ShowJson(
           partition.problem(),
           filesystem == null ? null : filesystem.type(),
           Optional.ofNullable(filesystem).map(FileSystemKeys::of),
-          segments.isEmpty() ? Optional.empty() : Optional.of(segments));
+          JsonKeys.unlessEmpty(partition.segments().stream().map(SegmentJson::of).toList()));
     }
   }
 

@@ -37,6 +37,11 @@ public final class JsonKeys {
     return component.getName().endsWith("Keys") && (type.isRecord() || type == Optional.class);
   }
 
+  /** For a key that is missing instead of being an empty list. */
+  public static <T> Optional<List<T>> unlessEmpty(List<T> list) {
+    return list.isEmpty() ? Optional.empty() : Optional.of(list);
+  }
+
   static List<Map.Entry<String, @Nullable Object>> of(Record record) {
     List<Map.Entry<String, @Nullable Object>> members = new ArrayList<>();
     try {

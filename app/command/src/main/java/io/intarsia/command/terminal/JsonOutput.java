@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.json.JsonFactory;
 
@@ -57,6 +58,8 @@ public final class JsonOutput implements AutoCloseable {
     this.generator =
         JsonFactory.builder()
             .characterEscapes(new JsonEscapes())
+            .streamWriteConstraints(
+                StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
             .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .build()
@@ -163,19 +166,13 @@ public final class JsonOutput implements AutoCloseable {
 
   /** Adds the key {@code gaps} to an open object, unless there are none. */
   public JsonOutput putGaps(List<Gap> all) {
-    return all.isEmpty() ? this : array("gaps", all, JsonOutput::add);
+    return all.isEmpty() ? this : putRecord("gaps", all);
   }
 
-  private void add(Gap gap) {
-    object()
-        .put("kind", gap.kind().word())
-        .put("image", gap.image())
-        .putOptional("version", gap.version() == null ? null : gap.version().longValue())
-        .put("name", gap.name())
-        .put("reason", gap.reason())
-        .put("acceptance", gap.acceptance())
-        .put("accepted", gap.accepted())
-        .endObject();
+  /** Adds an element to the open list. */
+  public void add(Record element) {
+    begin();
+    values.write(element);
   }
 
   public JsonOutput endObject() {

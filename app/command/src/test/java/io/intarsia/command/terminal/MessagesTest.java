@@ -3,10 +3,8 @@ package io.intarsia.command.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -35,20 +33,5 @@ class MessagesTest {
     messages.end();
     assertThat(written()).isEqualTo("intarsia: no TPM\nintarsia: a hint\n");
     assertThat(messages.warnings()).containsExactly("no TPM");
-  }
-
-  @Test
-  void onlyTheOutermostObjectGetsWarningsAndOnlyOnce() throws IOException {
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
-      json.object().object("a").endObject().endObject();
-    }
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
-      json.array().object().endObject().endArray();
-    }
-    try (JsonOutput json = new JsonOutput(bytes, () -> List.of("w"), List::of)) {
-      json.object().put("warnings", List.of("own")).endObject();
-    }
-    assertThat(written().lines())
-        .containsExactly("{\"a\":{},\"warnings\":[\"w\"]}", "[{}]", "{\"warnings\":[\"own\"]}");
   }
 }

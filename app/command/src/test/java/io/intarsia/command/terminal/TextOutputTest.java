@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TextOutputTest {
@@ -41,7 +42,7 @@ class TextOutputTest {
       text.line(bidi);
     }
     try (JsonOutput json = new JsonOutput(out)) {
-      json.array().add(bidi).endArray();
+      json.print(List.of(bidi));
     }
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo("a\\xe2\\x80\\xae\\xe2\\x81\\xa7\\x1bא\n[\"a\\u202E\\u2067\\u001Bא\"]\n");

@@ -23,10 +23,9 @@ public record SharedBytes(
     others = List.copyOf(others);
   }
 
-  /**
-   * Another entry that shares some of the files.
-   *
-   * @param bytes the size of all its files
-   */
+  /// Another entry that shares some of the files.
+  ///
+  /// @param bytes the size of all its files
+  /// @param sharedBytes bytes that both entries contain
   public record Other(String name, long bytes, long sharedBytes) {}
 }

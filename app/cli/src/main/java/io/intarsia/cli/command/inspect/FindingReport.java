@@ -1,6 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
-import io.intarsia.command.inspect.SearchCommand;
+import io.intarsia.command.report.HitJson;
+import io.intarsia.command.report.NotExaminedKeys;
 import io.intarsia.command.report.SearchReport;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.RepeatedRows;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A scanner's findings: one line per file of an image, covering all versions that contain it. */
@@ -45,15 +47,12 @@ final class FindingReport implements ScanVisitor {
       @Override
       public void found(SearchHit hit, String finding) {
         FindingReport.this.found(hit, finding);
-        SearchCommand.beginHit(json, hit).put("finding", finding).endObject();
+        json.add(new FindingJson(HitJson.of(hit), finding, Optional.empty(), NotExaminedKeys.NONE));
       }
 
       @Override
       public void failed(SearchHit hit, String reason) {
-        SearchCommand.beginHit(json, hit)
-            .put("finding", reason)
-            .put("notScanned", true)
-            .endObject();
+        json.add(new FindingJson(HitJson.of(hit), reason, Optional.of(true), NotExaminedKeys.NONE));
       }
     };
   }
@@ -100,5 +99,18 @@ final class FindingReport implements ScanVisitor {
       }
     }
     repeats.printSummary("");
+  }
+
+  /// @param finding the scanner's message about the file
+  /// @param notScanned true if the file could not be scanned; `finding` gives the reason
+  record FindingJson(
+      HitJson hitKeys,
+      String finding,
+      Optional<Boolean> notScanned,
+      NotExaminedKeys notExaminedKeys) {
+    static FindingJson none(Unexamined part, NotExaminedKeys notExamined) {
+      return new FindingJson(
+          HitJson.none(part, NotExaminedKeys.NONE), part.message(), Optional.of(true), notExamined);
+    }
   }
 }

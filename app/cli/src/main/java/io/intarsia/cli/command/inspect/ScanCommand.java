@@ -9,7 +9,6 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.UnexaminedParts;
-import io.intarsia.command.inspect.SearchCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
@@ -245,12 +244,7 @@ public final class ScanCommand extends LibraryCommand {
       try (JsonOutput json = json()) {
         json.array();
         result = library.scan(versions, command, temporary, report.to(json), program.progress());
-        unexamined.addTo(
-            json,
-            part ->
-                SearchCommand.beginEmptyHit(json, part)
-                    .put("finding", part.message())
-                    .put("notScanned", true));
+        unexamined.elements(FindingReport.FindingJson::none).forEach(json::add);
         json.endArray();
       }
     } else {
