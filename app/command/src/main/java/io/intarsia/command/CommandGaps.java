@@ -35,6 +35,10 @@ public final class CommandGaps {
     return AcceptedGaps.of(acceptedNames.get());
   }
 
+  public void add(Gap gap) {
+    addAll(List.of(gap));
+  }
+
   /** Adds the gaps of a result, and warns of those that are new. */
   public void addAll(List<Gap> found) {
     warn(addShown(found));

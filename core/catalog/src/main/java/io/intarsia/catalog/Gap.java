@@ -29,6 +29,11 @@ public record Gap(
     return new Gap(kind, image, version, name, reason, AcceptedGaps.option(name), false);
   }
 
+  /** A step of a command that concerns no particular image. */
+  public static Gap ofStep(String name, String reason) {
+    return of(GapKind.STEP, "", null, name, reason);
+  }
+
   /** This gap, with a more specific way to accept it. */
   public Gap acceptedBy(String lineOrOption) {
     return new Gap(kind, image, version, name, reason, lineOrOption, accepted);

@@ -19,6 +19,11 @@ public enum GapKind {
   /** Files that the full-text index lacks. */
   TEXT_INDEX,
 
+  // Any command
+
+  /** A step of the command that could not be done, such as a verification. */
+  STEP,
+
   // Scans and updates
 
   // Backups and restores

@@ -1,14 +1,17 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.maintenance.DirectoryUsage;
 import io.intarsia.library.maintenance.VerifyRequest;
+import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.store.StoreFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
@@ -47,14 +50,23 @@ record DirectoryOperations(LocalServices library) {
     }
   }
 
-  List<Damage> verify(List<Damage> found, Progress progress) {
+  VerifyResult verify(VerifyResult store) {
+    List<Gap> gaps = new ArrayList<>();
+    return store.with(verify(store.damaged(), gaps), gaps);
+  }
+
+  private List<Damage> verify(List<Damage> found, List<Gap> gaps) {
     DirectoryService service = service();
     try {
       return service == null ? found : service.verify(library, found);
     } catch (IOException e) {
-      progress.note("the names in the live directory were not verified: " + e.getMessage());
+      gaps.add(gap("the names in the live directory were not verified: " + e.getMessage()));
       return found;
     }
+  }
+
+  private static Gap gap(String reason) {
+    return Gap.ofStep("live-directory", reason);
   }
 
   /** Adds the directory's repair to that of the store. */
@@ -63,16 +75,17 @@ record DirectoryOperations(LocalServices library) {
     if (service == null) {
       return store;
     }
+    List<Gap> gaps = new ArrayList<>();
     DirectoryService.Repaired done;
     try {
       done = service.repair(library, store.damaged());
     } catch (IOException e) {
-      String note = "cannot repair the live directory: " + e.getMessage();
-      done = new DirectoryService.Repaired(0, List.of(note), List.of());
+      gaps.add(gap("cannot repair the live directory: " + e.getMessage()));
+      done = new DirectoryService.Repaired(0, List.of(), List.of());
     }
     List<Damage> damaged =
         done.damagedFiles() == 0
-            ? verify(store.damaged(), progress)
+            ? verify(store.damaged(), gaps)
             : library.verify(new VerifyRequest(0, false), progress).damaged();
     return new RepairResult(
         store.damagedFiles() + done.damagedFiles(),
@@ -83,6 +96,7 @@ record DirectoryOperations(LocalServices library) {
         Stream.concat(store.notes().stream(), done.notes().stream()).toList(),
         damaged,
         store.damagedLeftOut(),
-        Stream.concat(store.lostFiles().stream(), done.lostFiles().stream()).toList());
+        Stream.concat(store.lostFiles().stream(), done.lostFiles().stream()).toList(),
+        gaps);
   }
 }

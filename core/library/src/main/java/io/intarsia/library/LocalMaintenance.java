@@ -112,7 +112,7 @@ interface LocalMaintenance extends LocalPart {
               start,
               progress);
     }
-    return result.withDamaged(new DirectoryOperations(this).verify(result.damaged(), progress));
+    return new DirectoryOperations(this).verify(result);
   }
 
   @Override

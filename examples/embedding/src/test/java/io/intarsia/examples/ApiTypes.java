@@ -1,5 +1,6 @@
 package io.intarsia.examples;
 
+import io.intarsia.library.Gaps;
 import io.intarsia.library.Libraries;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -23,6 +24,7 @@ final class ApiTypes {
   static Map<Class<?>, Object> all() {
     ApiTypes types = new ApiTypes();
     types.add(Libraries.class, "the entry point");
+    types.add(Gaps.class, "the entry point for gaps");
     return types.found;
   }
 

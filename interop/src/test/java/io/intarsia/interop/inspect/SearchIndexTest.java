@@ -79,8 +79,6 @@ class SearchIndexTest {
     Files.writeString(tmp.resolve("first/etc/new"), "another one");
     Path third = Images.ext(tmp.resolve("third.raw"), "-t ext4", tmp.resolve("first"), "8M");
     cli.good("checkin", third, "third");
-    assertThat(cli.run("search", "--text", "another").err())
-        .contains("the full-text index is incomplete for third@1");
     assertThat(filesRead()).isEqualTo(1);
     assertThat(images("search", "--text", "onlythefirst")).containsExactly("first", "third");
   }

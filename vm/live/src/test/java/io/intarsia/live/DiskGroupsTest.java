@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.catalog.CatalogChange;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.live.LiveRecord;
@@ -12,10 +13,13 @@ import io.intarsia.library.live.Move;
 import io.intarsia.library.live.MovedDisk;
 import io.intarsia.library.live.OlderNodesException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.live.LiveService.DiscardRequest;
 import io.intarsia.live.LiveService.TakeOverRequest;
 import java.io.IOException;
@@ -187,6 +191,24 @@ class DiskGroupsTest {
     VersionDetails version = second.show(new ImageReference("vm", 1));
     assertThat(version.notes()).containsExactly(VersionRecord.TRUST_OMITTED);
     assertThat(version.trust()).isEqualTo(VersionTrust.UNKNOWN);
+  }
+
+  @Test
+  void olderNodesGetNoTaggedFields() throws IOException {
+    VersionRecord plain = VersionRecord.of(new CatalogChange.ImageDescribed(1, "text"));
+    TaggedFields ignorable = new TaggedFields("{\"a\":1}");
+    try (Workspace workspace = store.workspace("first")) {
+      for (List<String> older : List.of(List.<String>of(), List.of("third:8471"))) {
+        store.olderNodes = older;
+        workspace.commit(null, _ -> plain.with(ignorable));
+        byte[] written = workspace.records().read(workspace.records().last());
+        assertThat(VersionRecordCodec.decode(written).fields())
+            .isEqualTo(older.isEmpty() ? ignorable : TaggedFields.NONE);
+      }
+      TaggedFields required = new TaggedFields("{\"!b\":1}");
+      assertThatThrownBy(() -> workspace.commit(null, _ -> plain.with(required)))
+          .hasMessageContainingAll("field 'b'", "third:8471");
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreBackend;
 import io.intarsia.store.StoreOptions;
@@ -52,6 +53,10 @@ final class SharedStore {
   /** Blocks all writes of records, like a database outage. */
   Coordination.Held lockRecords() throws IOException {
     return store.coordination().lock(Coordination.Lock.COMMIT);
+  }
+
+  Workspace workspace(String host) {
+    return new Workspace(new Host(host, home.resolve(host)), () -> Secret.of(key.clone()));
   }
 
   Library open(String host) throws IOException {

@@ -98,7 +98,8 @@ public final class RepairCommand extends LibraryCommand {
     List<String> notes = new ArrayList<>();
     files.forEach(file -> notes.add("accepted the loss of " + file));
     notes.add(note);
-    RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), notes, List.of(), 0, files);
+    RepairResult result =
+        new RepairResult(0, 0, 0, 0, List.of(), notes, List.of(), 0, files, List.of());
     printReport(
         true,
         () -> result,
@@ -136,6 +137,7 @@ public final class RepairCommand extends LibraryCommand {
         program.stores().keys().ofOtherStore(fromKeyFile.orNull(), "--from-key-file");
     RepairResult result =
         LocalServices.of(library).repair(paths, mirrors, fromKeys, program.progress());
+    program.gaps().addAll(result.gaps());
     printReport(
         result.damaged().isEmpty() && result.damagedFiles() == 0,
         () -> result,

@@ -1,5 +1,6 @@
 package io.intarsia.command.store;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -87,7 +88,11 @@ public final class StatsCommand extends LibraryCommand {
     }
     LibraryStats stats = library.stats();
     if (failure != null) {
-      program.note("cannot measure the space of each image: " + failure.getMessage());
+      program
+          .gaps()
+          .add(
+              Gap.ofStep(
+                  "space", "cannot measure the space of each image: " + failure.getMessage()));
     }
     SpaceReport measured = space;
     printResult(

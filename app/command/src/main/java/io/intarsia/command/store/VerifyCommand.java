@@ -75,6 +75,7 @@ public final class VerifyCommand extends LibraryCommand {
         verified != null
             ? verified.result()
             : recorded(library, "", () -> library.verify(request, progress));
+    program.gaps().addAll(result.gaps());
     program.output().reportToJob(JobResult.of(result));
     printReport(
         result.damaged().isEmpty() && result.unprotected() == 0,

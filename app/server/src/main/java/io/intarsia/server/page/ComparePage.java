@@ -1,7 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.compare.PackageComparison;
-import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Relevance;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.packages.InstalledSoftware;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Compares two versions: files by directory, and packages. */
 final class ComparePage {
@@ -60,11 +59,7 @@ final class ComparePage {
   }
 
   private static List<Unexamined> unexamined(Visit visit, VersionPair sides) throws IOException {
-    Coverage coverage = visit.library().coverage();
-    return Stream.concat(
-            coverage.ofVersion(sides.a()).stream(), coverage.ofVersion(sides.b()).stream())
-        .distinct()
-        .toList();
+    return new Relevance(visit.library().coverage()).ofComparison(sides.a(), sides.b());
   }
 
   private static String title(VersionPair sides) {

@@ -92,6 +92,6 @@ public record Unexamined(
 
   /** The message, preceded by the version. */
   public String text() {
-    return version + ": " + message;
+    return gap().warning();
   }
 }

@@ -104,7 +104,8 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         checked.healable().size(),
         checked.unprotected().size(),
         0,
-        0);
+        0,
+        List.of());
   }
 
   /** Checks the store's files, always including the packs known to be damaged. */

@@ -1,5 +1,6 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.store.StoreBackend;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param unprotected intact packs without usable parity
 /// @param orphanedObjects objects in a cluster's bucket that the store does not use
 /// @param orphanedBytes their size
+/// @param gaps what could not be verified
 public record VerifyResult(
     long checkedChunks,
     long checkedBytes,
@@ -30,13 +32,14 @@ public record VerifyResult(
     long healable,
     long unprotected,
     long orphanedObjects,
-    long orphanedBytes) {
+    long orphanedBytes,
+    List<Gap> gaps) {
   public VerifyResult {
     damaged = List.copyOf(damaged);
   }
 
   /** A copy with another list of damage. */
-  public VerifyResult withDamaged(List<Damage> all) {
+  public VerifyResult with(List<Damage> all, List<Gap> allGaps) {
     return new VerifyResult(
         checkedChunks,
         checkedBytes,
@@ -48,7 +51,8 @@ public record VerifyResult(
         healable,
         unprotected,
         orphanedObjects,
-        orphanedBytes);
+        orphanedBytes,
+        allGaps);
   }
 
   VerifyResult with(List<Damage> more, StoreBackend.Orphans orphans) {
@@ -63,7 +67,8 @@ public record VerifyResult(
         healable,
         unprotected,
         orphans.count(),
-        orphans.bytes());
+        orphans.bytes(),
+        gaps);
   }
 
   /** The kind of damaged item. */

@@ -67,7 +67,7 @@ record VerifyVersion(Workspace workspace, Progress progress) {
         found.image().name(),
         (int) version.id().number(),
         new VerifyResult(
-            read.pieces(), bytes, bytes, bytes, 0, damaged, leftOut, healable, 0, 0, 0));
+            read.pieces(), bytes, bytes, bytes, 0, damaged, leftOut, healable, 0, 0, 0, List.of()));
   }
 
   /**

@@ -219,7 +219,8 @@ public final class Repair {
         notes,
         after.damaged(),
         after.damagedLeftOut(),
-        List.copyOf(lostFiles));
+        List.copyOf(lostFiles),
+        List.of());
   }
 
   /** Requires a store of a supported version. A damaged header can be restored from its copy. */

@@ -1,5 +1,6 @@
 package io.intarsia.library.repair;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
 /// @param damaged remaining damage
 /// @param damagedLeftOut as in [verify](#verify)
 /// @param lostFiles metadata files whose content was not recovered in full
+/// @param gaps what could not be repaired or verified
 public record RepairResult(
     long damagedFiles,
     long lost,
@@ -22,7 +24,8 @@ public record RepairResult(
     List<String> notes,
     List<Damage> damaged,
     long damagedLeftOut,
-    List<String> lostFiles) {
+    List<String> lostFiles,
+    List<Gap> gaps) {
   public RepairResult {
     reindexed = List.copyOf(reindexed);
     notes = List.copyOf(notes);

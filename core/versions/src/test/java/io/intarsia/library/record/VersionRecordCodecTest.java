@@ -31,7 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VersionRecordCodecTest {
   @RegisterExtension static final FuzzInputs INPUTS = new FuzzInputs();
@@ -224,6 +226,34 @@ class VersionRecordCodecTest {
     assertThat(encoded).startsWith(16, 4);
     assertThat(VersionRecordCodec.version(encoded)).isEqualTo(RecordLog.FILE_VERSION);
     assertThat(VersionRecordCodec.decode(encoded)).isEqualTo(withKeptFile);
+  }
+
+  @Test
+  void taggedFieldsPrecedeAPayloadOfAnEarlierFormat() throws StoreException {
+    RecordField<String> color = new RecordField<>("c", String.class, false);
+    VersionRecord plain = VersionRecord.of(new CatalogChange.ImageRenamed(1, "a"));
+    byte[] encoded = VersionRecordCodec.encode(plain.with(TaggedFields.NONE.with(color, "r")));
+    assertThat(encoded).startsWith(39, 9, '{', '"', 'c', '"', ':', '"', 'r', '"', '}', 4);
+    assertThat(VersionRecordCodec.version(encoded)).isEqualTo(15);
+    assertThat(VersionRecordCodec.decode(encoded).fields().get(color)).isEqualTo("r");
+    assertThat(plain.fields().get(color)).isNull();
+  }
+
+  @Test
+  void theValueOfAFieldMayGainKeys() throws StoreException {
+    TaggedFields later =
+        new TaggedFields("{\"d\":{\"what\":\"a\",\"where\":\"b\",\"bytes\":1,\"new\":[]}}");
+    assertThat(later.get(new RecordField<>("d", Dropped.class, false)))
+        .isEqualTo(new Dropped("a", "b", 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "{", "{} {}", "{\"a\":}", " "})
+  void rejectsFieldsThatAreNoJsonObject(String json) {
+    VersionRecord record = VersionRecord.of(new CatalogChange.ImageRenamed(1, "a"));
+    byte[] encoded = VersionRecordCodec.encode(record.with(new TaggedFields(json)));
+    assertThatThrownBy(() -> VersionRecordCodec.decode(encoded))
+        .isInstanceOf(InvalidObjectException.class);
   }
 
   @Test

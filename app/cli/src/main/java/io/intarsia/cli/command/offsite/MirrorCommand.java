@@ -2,6 +2,7 @@ package io.intarsia.cli.command.offsite;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -235,7 +236,11 @@ public final class MirrorCommand extends LibraryCommand {
     } catch (IOException e) {
       DebugLog.ignored("cannot restore the live directory", e);
       if (DirectoryMaintenance.exists(library)) {
-        program.note("the live directory was not restored: " + e.getMessage());
+        program
+            .gaps()
+            .add(
+                Gap.ofStep(
+                    "live-directory", "the live directory was not restored: " + e.getMessage()));
       }
     }
   }
@@ -246,7 +251,9 @@ public final class MirrorCommand extends LibraryCommand {
         program.hint("live/" + name + " is restored as of its last snapshot or commit");
       }
     } catch (IOException e) {
-      program.note("the live images were not restored: " + e.getMessage());
+      program
+          .gaps()
+          .add(Gap.ofStep("live-images", "the live images were not restored: " + e.getMessage()));
     }
   }
 
@@ -267,6 +274,7 @@ public final class MirrorCommand extends LibraryCommand {
               ? "the store is restored and can be used; verifying its data now"
               : "the restored store needs 'intarsia repair'; verifying its data first");
       verified = library.verify(VerifyRequest.full(), program.progress());
+      program.gaps().addAll(verified.gaps());
       if (!verified.damaged().isEmpty()) {
         try (Workspace workspace = new Workspace(library.directory(), program.stores().keys())) {
           new RestoredMirror(workspace, name).excludeDamaged();
@@ -276,9 +284,10 @@ public final class MirrorCommand extends LibraryCommand {
       if (program.stores().keys().isAvailable()) {
         throw e;
       }
-      program.note(
+      String reason =
           "the store was not verified (%s); run 'intarsia verify' with its key. To use its live images, restore it with the key"
-              .formatted(e.getMessage()));
+              .formatted(e.getMessage());
+      program.gaps().add(Gap.ofStep("verification", reason));
     }
     boolean isIncomplete = result.isDamaged();
     boolean isDamaged = verified != null && !verified.damaged().isEmpty();

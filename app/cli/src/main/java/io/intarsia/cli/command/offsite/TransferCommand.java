@@ -7,6 +7,8 @@ import io.intarsia.backup.offsite.Retry;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.text.NameList;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -320,8 +322,8 @@ public final class TransferCommand extends LibraryCommand {
         } catch (NotAllowedException e) {
           refused.run();
         } catch (LibraryException e) {
-          program.note(
-              "cannot protect the copy " + image.name() + "@" + number + ": " + e.getMessage());
+          String reason = "cannot protect the copy: " + e.getMessage();
+          program.gaps().add(Gap.of(GapKind.STEP, image.name(), number, "protection", reason));
         }
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.servers;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.command.ExitStatus;
@@ -69,7 +70,12 @@ public final class NodesCommand extends Subcommand {
       }
       nodes = own.nodes();
       if (!own.isConnected()) {
-        program.note("the database is unreachable; showing the last state known to this host");
+        program
+            .gaps()
+            .add(
+                Gap.ofStep(
+                    "database",
+                    "the database is unreachable; showing the last state known to this host"));
       }
     }
     printList(nodes, NodeJson::of, text -> text(text, nodes));

@@ -3,11 +3,14 @@ package io.intarsia.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.Version;
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.formats.partition.Partition;
+import io.intarsia.library.Gaps;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.coverage.Unexamined;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Every cause of incomplete coverage reaches every output, and an ordinary image has none. */
 @Tag("slow")
@@ -169,6 +173,58 @@ class CoverageMatrixTest {
       String output = output(channel, request, cause.image, isAffected);
       assertThat(output.contains(cause.warning)).as("%s: %s", cause, output).isEqualTo(isAffected);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "volume, PARTITION, p2",
+    "corrupt, LISTING, p1",
+    "mount, MOUNT, /srv/data",
+    "database, PACKAGE_DATABASE, package-database"
+  })
+  void everyInterfaceReportsTheSameGap(String image, GapKind kind, String name) throws Exception {
+    List<Gap> gaps = Gaps.of(library).ofSoftware(new ImageReference(image, 1));
+    Gap gap = gaps.getLast();
+    assertThat(gap).extracting(Gap::kind, Gap::name).containsExactly(kind, name);
+
+    String document = visitor.get("/api/images/" + image + "/1/packages").body();
+    assertThat(JsonMapper.shared().readTree(document).findValuesAsString("reason"))
+        .isEqualTo(gaps.stream().map(Gap::reason).toList());
+    assertThat(visitor.text("/images/" + image + "/1/packages")).contains(gap.reason());
+    for (String store : List.of(library.directory().toString(), visitor.url())) {
+      List<String> words = new ArrayList<>(List.of("--store", store, "packages", image, "--json"));
+      Run open = Run.at(home, words.toArray(String[]::new));
+      assertThat(open.status()).isEqualTo(5);
+      assertThat(open.text().strip()).isEqualTo(document.strip());
+      assertThat(open.err()).contains(gap.warning(), gap.acceptance());
+
+      words.add("--allow-incomplete=other:" + name);
+      assertThat(Run.at(home, words.toArray(String[]::new)).status()).isEqualTo(5);
+      gaps.forEach(each -> words.add(each.acceptance()));
+      Run accepted = Run.good(home, words.toArray(String[]::new));
+      assertThat(accepted.text())
+          .contains("\"accepted\":true")
+          .doesNotContain("\"accepted\":false");
+    }
+    Run.good(home, "packages", "--allow-incomplete", image);
+  }
+
+  @Test
+  void encryptedFilesAreAGapOnlyWhereTheirContentsMatter() throws IOException {
+    Run.good(home, "search", "thesis", "--image", "encrypted");
+    ImageReference ordinary = new ImageReference("ordinary", 1);
+    assertThat(Gaps.of(library).ofComparison(ordinary, new ImageReference("encrypted", 1)))
+        .extracting(Gap::kind)
+        .containsExactly(GapKind.CONTENT);
+    assertThat(Run.at(home, "compare", "ordinary", "encrypted").status()).isEqualTo(5);
+    Run.good(home, "compare", "ordinary", "encrypted", "--allow-incomplete=encrypted:p1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ordinary", "hibernation", "log"})
+  void limitsAreNoGaps(String image) {
+    Run.good(home, "extract", image + ":/", "-");
+    Run.good(home, "search", "thesis", "--image", image);
   }
 
   private static String output(String channel, String template, String image, boolean isAffected)

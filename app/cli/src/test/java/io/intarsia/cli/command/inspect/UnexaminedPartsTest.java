@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,13 @@ class UnexaminedPartsTest {
       disk locked boot.fs,83 luks,83
       disk home root.fs,83 luks,83
       disk unknown boot.fs,83 code,83
+      put root/etc/fstab '/dev/mapper/home /home ext4'; rm root/home/mark; ext4 root
+      disk mapped root.fs,83 luks,83; seq 999 >>luks; disk changed root.fs,83 luks,83
+      truncate -s 6M ntfs; mkntfs -qFQ ntfs; seq 700000 >vendor; truncate -s 25M windows.raw
+      printf '%s\\n' 'label: gpt' ,6M,C12A7328-F81F-11D2-BA4B-00A0C93EC93B ,6M,E3C9E316-0B5C-4DB8-817D-F92DF00215AE \\
+        ,6M,EBD0A0A2-B9E5-4433-87C0-68B6B72699C7 ,5M,DE94BBA4-06D1-4D40-A16A-BFD50179D6AC | sfdisk -q windows.raw
+      for part in vendor:7 ntfs:13 vendor:19; do dd if=${part%:*} of=windows.raw bs=1M seek=${part#*:} conv=notrunc status=none; done
+      system root 13; put root/home/mark here; rm root/etc/fstab; ext4 root
       disk plain root.fs,83 code,41 code,82 blank,83
       put osv/a.json '{"id":"DSA-1","affected":[{"package":{"ecosystem":"Debian:13","name":"openssl"},"versions":["1"]}]}'
       """;
@@ -46,7 +54,7 @@ class UnexaminedPartsTest {
   static void checkIn() throws Exception {
     DiskScript.run(home, DISKS);
     library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
-    for (String name : List.of("locked", "home", "unknown")) {
+    for (String name : List.of("locked", "home", "unknown", "mapped", "changed", "windows")) {
       Run.good(home, "checkin", home.resolve(name + ".raw").toString(), name);
     }
     Run.good(
@@ -77,16 +85,16 @@ class UnexaminedPartsTest {
     "ls locked, 1",
     "ls locked:p2:/, 1",
     "extract locked:/ ~/all, 1",
-    "compare plain locked, 0",
-    "compare plain locked --patch, 0",
-    "compare plain locked --packages, 0",
-    "search thesis.txt, 0",
-    "search --package openssl<3, 0",
-    "packages locked, 0",
-    "packages --all, 0",
-    "sbom locked, 0",
-    "similarity, 0",
-    "inventory ~/tables, 0"
+    "compare plain locked, 5",
+    "compare plain locked --patch, 5",
+    "compare plain locked --packages, 5",
+    "search thesis.txt, 5",
+    "search --package openssl<3, 5",
+    "packages locked, 5",
+    "packages --all, 5",
+    "sbom locked, 5",
+    "similarity, 5",
+    "inventory ~/tables, 5"
   })
   void warnsLocallyAndThroughAServer(String command, int status) {
     for (String store : List.of("", "--store " + visitor.url() + " ")) {
@@ -142,6 +150,57 @@ class UnexaminedPartsTest {
     Run run = run(command);
     assertThat(run.status()).isZero();
     assertThat(run.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "extract mapped:/ ~/whole, 5",
+    "extract mapped:/etc ~/etc, 0",
+    "extract mapped:/etc/os-* ~/pattern, 0",
+    "ls mapped:/, 0",
+    "ls mapped:/home, 5",
+    "ls -R mapped:/, 5",
+    "ls -R mapped:/etc, 0",
+    "search /etc/* --image mapped, 0",
+    "search /srv/* --image mapped, 0",
+    "search /home/* --image mapped, 5",
+    "search /h* --image mapped, 5",
+    "compare mapped mapped, 0",
+    "compare mapped home, 0",
+    "compare mapped changed, 5",
+    "compare mapped:/etc changed:/etc, 0",
+    "compare mapped:/home mapped:/home, 0",
+    "compare mapped:/home changed:/home, 5",
+    "search thesis.txt --image windows, 0",
+    "ls -R windows, 0",
+    "packages windows, 0"
+  })
+  void aPartitionIsAGapOnlyIfItCanChangeTheAnswer(String command, int status) {
+    Run run = run(command);
+    assertThat(run.status()).as(run.err()).isEqualTo(status);
+  }
+
+  @Test
+  void compareListsAnUnreadPartitionWhoseBytesDiffer() {
+    assertThat(run("compare mapped changed").text()).contains("~ p2:  (content)");
+    assertThat(run("compare mapped home").text()).doesNotContain("p2");
+  }
+
+  @Test
+  void searchIndexesTheTextOfNewVersionsWhereItMay(@TempDir Path own) throws IOException {
+    Run.good(own, "checkin", home.resolve("boot.fs").toString(), "old");
+    Run.good(own, "reindex", "--text");
+    Run.good(own, "checkin", home.resolve("plain.raw").toString(), "new");
+    Run.good(own, "access", "new", "--grant", "anna.test:read");
+    try (Library store = Libraries.open(own.resolve(".intarsia"));
+        PageVisitor anna = new PageVisitor(store, new Principal("anna.test", Set.of(), false))) {
+      Run refused = Run.at(own, "--store", anna.url(), "search", "--text", "here");
+      assertThat(refused.status()).as(refused.err()).isEqualTo(5);
+      assertThat(refused.err())
+          .contains("new@1: the full-text index is incomplete", "--allow-incomplete=text-index")
+          .doesNotContain("old");
+    }
+    assertThat(Run.good(own, "search", "--text", "here").text()).contains("/home/mark");
   }
 
   @Test

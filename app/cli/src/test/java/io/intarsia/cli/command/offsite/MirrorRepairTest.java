@@ -343,6 +343,7 @@ class MirrorRepairTest {
     assertThat(scratch).isEmptyDirectory();
 
     options.clear();
-    assertThat(run(0, restore).err()).contains("was not verified");
+    assertThat(run(5, restore).err())
+        .contains("was not verified", "--allow-incomplete=verification");
   }
 }
