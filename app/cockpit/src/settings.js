@@ -14,6 +14,7 @@ import { refreshStatus } from './status.js';
 const CHECK_STATES = {
   ok: ['good', 'Passed'],
   warning: ['warning', 'Warning'],
+  incomplete: ['warning', 'Incomplete'],
   failed: ['bad', 'Failed'],
   skipped: ['neutral', 'Skipped'],
 };

@@ -10,6 +10,7 @@ const MAX_FAILURES = 5;
 /** @type {Badges} */
 const RUN_STATES = {
   succeeded: ['good', 'Succeeded'],
+  incomplete: ['warning', 'Incomplete'],
   stopped: ['warning', 'Stopped'],
   killed: ['bad', 'Killed'],
   running: ['info', 'Running'],

@@ -15,6 +15,7 @@ const STATES = {
   running: ['info', 'Running'],
   cancelling: ['info', 'Cancelling'],
   done: ['good', 'Finished'],
+  incomplete: ['warning', 'Incomplete'],
   failed: ['bad', 'Failed'],
   cancelled: ['warning', 'Cancelled'],
 };
@@ -88,7 +89,7 @@ export class TaskCard {
     }
   }
 
-  /** @param {'running' | 'cancelling' | 'done' | 'failed' | 'cancelled'} state */
+  /** @param {'running' | 'cancelling' | 'done' | 'incomplete' | 'failed' | 'cancelled'} state */
   #showState(state) {
     this.root.hidden = false;
     this.root.dataset.state = state;
@@ -137,6 +138,8 @@ export class TaskCard {
   #showExit(status) {
     if (status === '0') {
       this.#showState('done');
+    } else if (status === '5') {
+      this.#showState('incomplete');
     } else if (this.root.dataset.state === 'cancelling' || status === '143' || status === 'TERM') {
       this.#showState('cancelled');
     } else {

@@ -11,6 +11,7 @@ import { openRestore } from './restore.js';
 const STATES = {
   good: ['good', 'Backed up'],
   failed: ['bad', 'Failed'],
+  incomplete: ['warning', 'Incomplete'],
   missing: ['warning', 'No good backup'],
   old: ['warning', 'Overdue'],
   unbootable: ['bad', 'Boot test failed'],
@@ -54,7 +55,8 @@ export function stateBadge(status, vm) {
  */
 export function health(status, vm) {
   const remedies = vm.actions.filter(each => each.action !== 'back-up').map(each => remedyButton(each, vm));
-  const notes = [vm.error ?? [], vm.warnings ?? [], vm.advice ?? []].flat();
+  const gaps = (vm.gaps ?? []).map(gap => `${gap.reason} (to accept this, use ${gap.acceptance})`);
+  const notes = [vm.error ?? [], gaps, vm.warnings ?? [], vm.advice ?? []].flat();
   return [element('div', { class: 'actions' }, stateBadge(status, vm), ...remedies), ...notes.map(hint)];
 }
 

@@ -88,6 +88,7 @@ interface Vm {
   goodTime: string | null;
   error: string | null;
   warnings?: string[];
+  gaps?: Gap[];
   stage: 'active' | 'skipped' | 'elsewhere' | 'deleted' | 'retired' | 'unknown';
   attention: boolean;
   advice: string | null;
@@ -96,6 +97,11 @@ interface Vm {
   /** Empty with `--brief`, as is `deleted`. */
   points: RestorePoint[];
   deleted: RestorePoint[];
+}
+
+interface Gap {
+  reason: string;
+  acceptance: string;
 }
 
 interface RestorePoint {

@@ -18,7 +18,7 @@ if [ ! -e /usr/lib/intarsia/start.sh ]; then
 fi
 cd $prefix
 rm -f bin/intarsia lib/systemd/system/intarsia.service lib/systemd/system/intarsia-store.service lib/systemd/system/intarsia-node.service \
-  lib/systemd/system/intarsia-backup.service lib/systemd/system/intarsia-backup.timer \
+  lib/systemd/system/intarsia-backup.service lib/systemd/system/intarsia-backup.timer lib/systemd/system/intarsia-backup-cleanup.service \
   lib/systemd/system/intarsia-patch.service lib/systemd/system/intarsia-patch.timer \
   share/man/man1/intarsia*.1.gz share/bash-completion/completions/intarsia share/zsh/site-functions/_intarsia
 rm -rf lib/intarsia share/doc/intarsia share/cockpit/intarsia

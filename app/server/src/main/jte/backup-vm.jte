@@ -27,6 +27,7 @@
 <dt>Off-site copy</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), absent = "none known", isLong = true)</dd>
 <dt>Verified off-site</dt><dd>@template.backup-check(check = vm.offsiteVerified(), isLong = true, hasVersion = false)</dd>
 </dl>
+@for(var gap : vm.gaps())<p class="warning">${Shown.name(gap.text())}</p>@endfor
 @for(var missing : vm.missingListings())<p class="warning">Warning: ${Shown.name(missing.warning(vm.lastGood().image() + "@" + vm.lastGood().version()))}</p>@endfor
 !{CockpitLink cockpit = CockpitLink.of(nightly, vm);}
 <p>To back it up now, ${job == null ? "without" : "with"} the nightly job's settings and hooks, @if(cockpit != null)<a href="${cockpit.url()}" rel="noreferrer">open Cockpit on ${cockpit.host()}</a> or @endif run this on its host:</p>

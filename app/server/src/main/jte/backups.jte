@@ -36,6 +36,7 @@
 <td class="nowrap">!{var state = nights.due().state(vm);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></td>
 <td class="wide">@template.nights(nights = nights, vm = vm)
 @if(vm.failed() && vm.lastError() != null)<div class="warning">${Shown.name(vm.lastError().text())}</div>@endif
+@for(var gap : vm.gaps())<div class="warning">${Shown.name(gap.text())}</div>@endfor
 @for(String warning : vm.warnings())<div class="warning">Warning: ${Shown.name(warning)}</div>@endfor</td>
 <td class="nowrap wide" data-label="last good">@if(vm.lastGood() != null)<a href="${PageUrl.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}#restore">${Shown.time(vm.lastGood().time().toString())}</a>@else<span class="muted">none</span>@endif
 !{String retention = NightlyRun.retention(nightly, vm);}

@@ -20,10 +20,10 @@
 <thead><tr><th scope="col">Step</th><th scope="col">Result</th><th scope="col" class="number">Duration</th><th scope="col">Details</th></tr></thead>
 <tbody>
 @for(NightlyStep step : run.steps())
-!{boolean failed = step.outcome() == NightlyStep.Outcome.FAILED;}
+!{boolean failed = step.isProblem();}
 <tr>
 <th scope="row" class="name">${Shown.name(step.name())}</th>
-<td class="nowrap"><span class="${failed ? "badge problem" : step.outcome() == NightlyStep.Outcome.RUNNING ? "badge strong" : "badge"}">${BackupCheck.text(step.outcome())}</span></td>
+<td class="nowrap"><span class="${failed ? "badge problem" : step.outcome() == NightlyStep.Outcome.RUNNING ? "badge strong" : "badge"}">${step.outcomeText()}</span></td>
 <td class="number">@if(step.millis() > 0)${step.millis() < 1000 ? "< 1 s" : Shown.duration(Duration.ofMillis(step.millis()))}@endif</td>
 <td class="name wide">@if(!step.message().isEmpty())<div>@template.step-message(step = step)</div>@endif
 @if(step.retention() != null)<div class="muted">Keeps ${Shown.name(step.retention())}</div>@endif

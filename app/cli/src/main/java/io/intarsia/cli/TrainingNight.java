@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.history.Retention;
@@ -79,7 +80,7 @@ final class TrainingNight {
     environment.put("HOME", home().toString());
     environment.put("INTARSIA_STORE", store.toString());
     NightlySettings settings = new NightlySettings(file, null, environment);
-    LocalHost host = new LocalHost(settings, new Intarsia(streams), null);
+    LocalHost host = new LocalHost(settings, new Intarsia(streams), null, AcceptedGaps.NONE);
     System.setProperty(LAUNCHER, mockWorker);
     try {
       return new NightlyJob(

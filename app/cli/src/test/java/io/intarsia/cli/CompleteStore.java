@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.PatchInputs;
 import io.intarsia.library.Libraries;
@@ -143,7 +145,18 @@ public final class CompleteStore implements AutoCloseable {
   private static void useBackups(BackupRecords backups) throws IOException {
     Instant now = Instant.now();
     backups.report(
-        new BackupAttempt("a", SHARED, "host", "disk", 2, null, List.of("slow"), null, 1, 1));
+        new BackupAttempt(
+            "a",
+            SHARED,
+            "host",
+            "disk",
+            2,
+            null,
+            List.of("slow"),
+            null,
+            1,
+            1,
+            List.of(Gap.of(GapKind.BACKUP_DISK, "a", null, "vdb", "shared"))));
     for (BackupCheck.Kind kind : BackupCheck.Kind.values()) {
       BootOutput output =
           kind == BackupCheck.Kind.BOOTED ? new BootOutput("login:", new byte[1]) : null;

@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.bytes.security.Passwords;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
@@ -22,6 +23,7 @@ public final class Checklist {
   enum Status {
     OK,
     WARNING,
+    INCOMPLETE,
     FAILED,
     SKIPPED;
 
@@ -35,6 +37,8 @@ public final class Checklist {
   private final NightlySettings settings;
   private final Consumer<String> starting;
   private final List<Result> results = new ArrayList<>();
+
+  private final List<Gap> gaps = new ArrayList<>();
 
   Checklist(NightlySettings settings, Consumer<String> starting) {
     this.settings = settings;
@@ -76,6 +80,18 @@ public final class Checklist {
     return hasPassed;
   }
 
+  void add(String check, Gap gap) {
+    gaps.add(gap);
+    if (!gap.accepted()) {
+      add(check, Status.INCOMPLETE, gap.reason(), "to accept this, use " + gap.acceptance());
+    }
+  }
+
+  /** What the job would leave out. */
+  public List<Gap> gaps() {
+    return List.copyOf(gaps);
+  }
+
   private String shown(String text) {
     return MessageLine.safe(Passwords.hidden(settings.withoutSecrets(text)));
   }
@@ -86,7 +102,7 @@ public final class Checklist {
 
   public void text(TextOutput text, boolean onlyProblems) throws IOException {
     for (Result each : results) {
-      if (!onlyProblems || each.status() == Status.FAILED || each.status() == Status.WARNING) {
+      if (!onlyProblems || (each.status() != Status.OK && each.status() != Status.SKIPPED)) {
         text.line("%-8s %s: %s".formatted(each.status().text(), each.check(), each.message()));
         if (each.remedy() != null) {
           text.line("         -> " + each.remedy());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job's last runs as its host remembers them, including those that never reached the store.
@@ -29,9 +30,20 @@ public record HostRuns(NightlySettings settings) {
         .write(remembered().suffix(), List.of(Objects.requireNonNull(StoredRun.LIST.encode(runs))));
   }
 
+  /**
+   * The last run if it never recorded its end, as after a power failure. The caller has the lock.
+   */
+  public @Nullable NightlyRun unfinished() {
+    return remembered().read().stream()
+        .limit(1)
+        .filter(run -> run.state() == NightlyRun.State.RUNNING)
+        .findFirst()
+        .orElse(null);
+  }
+
   private static NightlyRun summary(NightlyRun run) {
     List<NightlyStep> failures =
-        run.failures().stream()
+        run.problems().stream()
             .sorted(Comparator.comparing(step -> step.vm() != null))
             .limit(MAX_FAILURES)
             .map(step ->

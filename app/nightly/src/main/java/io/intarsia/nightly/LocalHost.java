@@ -5,9 +5,11 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.AccessChecks;
+import io.intarsia.backup.take.BackupForecast;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.ProgressTicks;
@@ -41,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param program has the job's environment
  * @param lock null in a dry run
  */
-public record LocalHost(NightlySettings settings, Intarsia program, @Nullable JobLock lock)
+public record LocalHost(
+    NightlySettings settings, Intarsia program, @Nullable JobLock lock, AcceptedGaps acceptedGaps)
     implements NightlyHost {
 
   @Override
@@ -108,6 +111,11 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   @Override
   public List<String> diskTargets(Vm vm) throws IOException {
     return vm.diskTargets(virsh());
+  }
+
+  @Override
+  public BackupForecast forecast(Vm vm, List<String> excluded) throws IOException {
+    return BackupForecast.of(virsh(), vm, excluded);
   }
 
   @Override

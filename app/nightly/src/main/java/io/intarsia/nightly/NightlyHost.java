@@ -1,6 +1,8 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.take.BackupForecast;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
@@ -57,6 +59,14 @@ public interface NightlyHost {
 
   /** The target names of a VM's disks, such as {@code vda}. */
   List<String> diskTargets(Vm vm) throws IOException;
+
+  /** What a backup of a VM would find now. */
+  BackupForecast forecast(Vm vm, List<String> excluded) throws IOException;
+
+  /** The gaps that the job's command line accepts. */
+  default AcceptedGaps acceptedGaps() {
+    return AcceptedGaps.NONE;
+  }
 
   /** Fails if libvirt cannot open one of a stopped VM's disks. */
   default void requireDisks(Vm vm, List<String> excluded) throws IOException {}

@@ -3,6 +3,7 @@ package io.intarsia.nightly;
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;
@@ -45,8 +46,8 @@ public final class NightlyJob {
   /** How often changing progress is recorded. */
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
-  /** The job's result, and its exit status. */
-  public record Result(NightlyRun run, int status) {}
+  /** The job's result, its exit status apart from gaps, and what it has left out. */
+  public record Result(NightlyRun run, int status, List<Gap> gaps) {}
 
   /** Ends what a killed backup has left running in a VM. */
   @FunctionalInterface
@@ -113,7 +114,7 @@ public final class NightlyJob {
 
   /** Does what a killed run could not do. Its record already counts as killed. */
   public Result cleanUp(List<Vm> active, Release release) {
-    recorder.add("job").fail("the job was killed");
+    recorder.add("job").fail("the job was killed, or its host lost power");
     for (Vm vm : active) {
       Step step = recorder.add("backup " + vm.name(), vm, null);
       step.run(_ -> release.run(vm));
@@ -121,7 +122,17 @@ public final class NightlyJob {
     }
     recorder.end(State.KILLED);
     afterJob();
-    return finish(List.of(), null);
+    Result result = finish(List.of(), null);
+    HostRuns runs = new HostRuns(settings);
+    NightlyRun unfinished = runs.unfinished();
+    try {
+      if (unfinished != null && !isPartial()) {
+        runs.remember(unfinished.killed()); // or the next boot would report it again
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot remember the end of the killed run", e);
+    }
+    return result;
   }
 
   /** Fails and notifies without touching the store, whose record may belong to another job. */
@@ -272,7 +283,7 @@ public final class NightlyJob {
     if (command == null) {
       return;
     }
-    String result = recorder.snapshot().state().isFailure() ? "failed" : "ok";
+    String result = recorder.snapshot().needsAttention() ? "failed" : "ok";
     recorder
         .add("after-job")
         .run(step -> hook(step, command, SupervisedProcess.Kind.CLEANUP, result));
@@ -384,10 +395,10 @@ public final class NightlyJob {
     }
     remember();
     NightlyRun run = recorder.snapshot();
-    if (run.state().isFailure()) {
+    if (run.needsAttention()) {
       output.note((isPartial() ? "the backup " : "the nightly job ") + run.summary());
     }
-    return new Result(run, recorder.exitStatus());
+    return new Result(run, recorder.exitStatus(), recorder.gaps());
   }
 
   /** The cleanup after a killed run is not a run of its own. */

@@ -75,10 +75,10 @@ final class Notifier {
    * turn report a failed ping, because a monitor that has never had one raises no alarm.
    */
   void send(RunRecorder recorder, List<String> warnings) {
-    if (recorder.snapshot().state().isFailure() || settings.always()) {
+    if (recorder.snapshot().needsAttention() || settings.always()) {
       sendSummary(recorder, warnings);
     }
-    boolean hasFailed = recorder.snapshot().state().isFailure();
+    boolean hasFailed = recorder.snapshot().needsAttention();
     Webhook monitor = hasFailed ? settings.failureMonitor() : settings.ping();
     if (monitor != null) {
       boolean hasPinged = recorder.add("ping").run(withDeadline(_ -> ping(monitor)));
@@ -111,7 +111,8 @@ final class Notifier {
                   Mail.remedy(failure),
                   "check that the mail server "
                       + mail.server()
-                      + " is running, and check the settings 'smtp', 'smtp-password-file', 'mail-from' and 'mail'"),
+                      + " is running, and check the settings 'smtp', 'smtp-password-file',"
+                      + " 'mail-from' and 'mail'"),
           withDeadline(_ -> mail.send(message, outward)));
     }
     Webhook webhook = settings.webhook();

@@ -1,9 +1,12 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.take.BackupForecast;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.library.backup.DecryptedCopies;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Retention;
@@ -135,31 +138,50 @@ public final class Preflight {
     }
   }
 
-  /** A running VM has its disks open, and a pre-command may provide those of a stopped one. */
   private void checkDisks(StoreConnection store, List<Vm> vms) throws IOException {
-    for (Vm vm : vms) {
-      VmSettings own = settings.of(vm);
+    for (Vm vm : settings.included(vms)) {
+      String check = "vm " + vm.name();
       try {
-        if (!own.skip() && own.preCommand().isEmpty() && isStoppedHere(store, vm)) {
-          host.requireDisks(vm, own.excludedDisks());
+        boolean isRunning = host.isRunning(vm);
+        if (isRunning || isStoreNew || isBackedUpHere(store, vm)) {
+          checkBackup(check, store, vm, isRunning);
         }
       } catch (InterruptedIOException e) {
         throw e;
       } catch (IOException e) {
         checks.add(
-            "vm " + vm.name(),
+            check,
             Status.FAILED,
             Failure.of(e).message(),
-            "make its disks available, or set 'exclude-disks' or 'skip' for it");
+            "correct that, or set 'exclude-disks' or 'skip' for the VM");
       }
     }
   }
 
-  /** False for a VM that another host backs up. */
-  private boolean isStoppedHere(StoreConnection store, Vm vm) throws IOException {
-    return !host.isRunning(vm)
-        && (isStoreNew
-            || store.call(it -> OtherHost.of(it, ImageName.of(it, vm), vm, host.name()) == null));
+  private void checkBackup(String check, StoreConnection store, Vm vm, boolean isRunning)
+      throws IOException {
+    VmSettings own = settings.of(vm);
+    BackupForecast forecast = host.forecast(vm, own.excludedDisks());
+    if (!forecast.encrypted().isEmpty()) {
+      // The job creates only plain stores.
+      DecryptedCopies.requireAccepted(
+          "the disk " + forecast.encrypted().getFirst(),
+          !isStoreNew && store.call(library -> library.backups().acceptsEncryptedSources()));
+    }
+    List<String> unread = new ArrayList<>(own.excludedDisks());
+    for (Gap gap :
+        new JobGaps(settings, host.acceptedGaps()).of(vm, forecast.gaps(), forecast.hasDisks())) {
+      checks.add(check, gap);
+      unread.add(gap.name());
+    }
+    // A running VM has its disks open, and a pre-command may provide those of a stopped one.
+    if (!isRunning && own.preCommand().isEmpty()) {
+      host.requireDisks(vm, unread);
+    }
+  }
+
+  private boolean isBackedUpHere(StoreConnection store, Vm vm) throws IOException {
+    return store.call(it -> OtherHost.of(it, ImageName.of(it, vm), vm, host.name()) == null);
   }
 
   private void checkScratch(List<Vm> vms) throws IOException {
@@ -175,7 +197,8 @@ public final class Preflight {
           "scratch",
           directory + " is writable",
           _ ->
-              "create or mount the directory and let QEMU's user enter it, or change the setting 'scratch'",
+              "create or mount the directory and let QEMU's user enter it, or change the setting"
+                  + " 'scratch'",
           step -> {
             if (!Files.isDirectory(Path.of(directory))) {
               throw new LibraryException(directory + ": no such directory");

@@ -2,6 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.JobProcess;
 import io.intarsia.library.backup.NightlyRun;
@@ -102,12 +103,18 @@ final class RunRecorder {
     return new NightlyRun(id, host, process, started, now(), result, next, inForce, all);
   }
 
-  /** 3 if any step has found damage, and 1 after any other failure. */
+  /**
+   * 3 if any step has found damage, and 1 after any other failure. The {@link #gaps} do not count.
+   */
   int exitStatus() {
     if (steps.stream().anyMatch(step -> step.status() == ExitStatus.DAMAGE_FOUND)) {
       return ExitStatus.DAMAGE_FOUND;
     }
     return snapshot().state().isFailure() ? ExitStatus.FAILED : ExitStatus.DONE;
+  }
+
+  List<Gap> gaps() {
+    return steps.stream().flatMap(step -> step.gaps().stream()).toList();
   }
 
   /** The progress of the running steps that report any. */

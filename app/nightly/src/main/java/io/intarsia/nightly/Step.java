@@ -2,6 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;
@@ -9,7 +10,10 @@ import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.nightly.worker.TaskProgress;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A step of the running job, with its log. Thread-safe. */
@@ -26,6 +30,7 @@ final class Step {
   private final @Nullable String retention;
   private final JobOutput output;
   private final StringBuilder log = new StringBuilder();
+  private final List<Gap> gaps = new ArrayList<>();
   private Outcome outcome = Outcome.PENDING;
   private String message = "";
   private String lastError = "";
@@ -118,6 +123,21 @@ final class Step {
     message = outcome == Outcome.FAILED ? message + "; " + why : why;
     outcome = Outcome.FAILED;
     status = Math.max(status, exitStatus); // no later failure hides damage
+  }
+
+  /** Makes the step incomplete, unless it has failed or the gaps are accepted. */
+  synchronized void addGaps(List<Gap> found) {
+    gaps.addAll(found);
+    List<Gap> open = found.stream().filter(gap -> !gap.accepted()).toList();
+    open.forEach(gap -> append(PREFIX + MessageLine.safe(gap.text())));
+    if (!open.isEmpty() && outcome != Outcome.FAILED) {
+      outcome = Outcome.OK;
+      message = open.stream().map(Gap::text).collect(Collectors.joining("; "));
+    }
+  }
+
+  synchronized List<Gap> gaps() {
+    return List.copyOf(gaps);
   }
 
   synchronized void skip(String why) {

@@ -60,7 +60,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     return words;
   }
 
-  List<String> testBoot(String version) {
+  List<String> testBoot(String version, boolean hasPassedBefore) {
     JobSettings.TestBoot boot = settings.general().testBoot();
     List<String> words = new ArrayList<>(List.of("test-boot", version));
     words.add("--timeout=" + boot.timeout().toSeconds());
@@ -68,6 +68,9 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     option(words, "--cpus", boot.cpus());
     option(words, "--firmware", boot.firmware());
     option(words, "--output", boot.output());
+    if (hasPassedBefore) {
+      words.add("--passed-before");
+    }
     if (!boot.kvm()) {
       words.add("--no-kvm");
     }

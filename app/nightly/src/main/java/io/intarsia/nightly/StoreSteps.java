@@ -3,6 +3,8 @@ package io.intarsia.nightly;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.mirror.MirrorStatus;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The steps that concern the whole store. */
 record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnection store) {
@@ -119,12 +122,13 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
 
   private void testBoot(Step step) throws IOException {
     double percent = settings.general().testBoot().percent();
-    for (String version : store.call(it -> BootRotation.next(it.backups().list(), percent))) {
+    List<BackupStatus> vms = store.call(library -> library.backups().list());
+    for (String version : BootRotation.next(vms, percent)) {
       try {
         if (settings.general().verify() != null) {
           commands.require(step, List.of("verify", version));
         }
-        int status = commands.run(step, commands.testBoot(version));
+        int status = commands.run(step, commands.testBoot(version, hasPassedBefore(version, vms)));
         if (status != ExitStatus.DONE && status != ExitStatus.BOOT_UNKNOWN) {
           step.fail(version + " did not pass its boot test");
         }
@@ -132,6 +136,13 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
         step.fail(version + ": " + e.getMessage());
       }
     }
+  }
+
+  private static boolean hasPassedBefore(String version, List<BackupStatus> vms) {
+    return vms.stream()
+        .filter(vm -> vm.lastGood() != null && version.startsWith(vm.lastGood().image() + "@"))
+        .flatMap(vm -> Stream.ofNullable(vm.check(BackupCheck.Kind.BOOTED)))
+        .anyMatch(BackupCheck::hasEverPassed);
   }
 
   /** A new mirror would fill the mount point of a disk that before-job has failed to mount. */

@@ -143,6 +143,8 @@ final class VmSteps {
     long start = System.nanoTime();
     Attempt attempt = withHooks(worker, vm, step);
     BackupOutcome outcome = attempt.outcome();
+    JobGaps gaps = new JobGaps(settings, host.acceptedGaps());
+    outcome = outcome.withGaps(gaps.of(vm, outcome.gaps(), outcome.result() != null));
     if (!attempt.isCancelled()) {
       outcome = recorded(outcome, (System.nanoTime() - start) / 1_000_000, step);
     }
@@ -157,6 +159,7 @@ final class VmSteps {
       }
       case FAILED -> step.fail(String.valueOf(outcome.error()));
     }
+    step.addGaps(outcome.gaps());
     if (outcome.foundDamage() && !hasFoundDamage.getAndSet(true)) {
       reportDamage(vm);
     }

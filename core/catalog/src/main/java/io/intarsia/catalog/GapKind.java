@@ -27,6 +27,13 @@ public enum GapKind {
   // Scans and updates
 
   // Backups and restores
+
+  /** A disk that a backup lacks, or whose copy may be inconsistent. */
+  BACKUP_DISK,
+  /** A kernel, the UEFI variables or the TPM state that a backup lacks. */
+  BACKUP_FILE,
+  /** A disk or file that {@code restore --replace} has left as it was. */
+  ROLLBACK,
   ;
 
   /** The name in JSON. */

@@ -50,6 +50,8 @@ public enum StoreFile {
   PUBLISHING_DISABLED(ESSENTIAL, service("publishing-disabled"), DELETED_UNRECORDED),
   ZEROED_RANGES(ESSENTIAL, service("zeroed/"), PERMANENT),
   NOTIFY_SETTINGS(ESSENTIAL, service("notify"), DELETED_UNRECORDED, SECRET),
+  /** Shows that there were {@link #NOTIFY_SETTINGS}, which a plain mirror lacks. */
+  NOTIFY_MARKER(ESSENTIAL, service("notify-enabled"), DELETED_UNRECORDED),
   CLOUD_IMAGE(ESSENTIAL, service("glance/"), PERMANENT),
   /** Takes the place of the {@link #CLOUD_IMAGE} with the same name. */
   DELETED_CLOUD_IMAGE(ESSENTIAL, service("glance-deleted/"), PERMANENT),
@@ -58,6 +60,7 @@ public enum StoreFile {
   CLOUD_DEFINITIONS(ESSENTIAL, service("glance-definitions"), PERMANENT),
   BACKUP_LIST(ESSENTIAL, service("backups/"), PERMANENT),
   BACKUP_DETAILS(ESSENTIAL, service("backup-details/")),
+  BACKUP_GAPS(ESSENTIAL, service("backup-gaps/")),
   BACKUP_CHECKS(ESSENTIAL, service("backup-checks/")),
   BACKUP_OFFSITE_CHECKS(ESSENTIAL, service("backup-offsite/")),
   BACKUP_HISTORY(ESSENTIAL, service("backup-history/")),

@@ -597,6 +597,46 @@ class BackupTest {
     assertThat(bitmapsInMemory(vm)).isZero();
   }
 
+  @Test
+  void accountsForDrivesThatLibvirtDoesNotKnow() throws IOException {
+    libvirt.defineWith(
+        "nvme",
+        """
+        <disk type='file'><source file='%s'/><target dev='vda'/></disk>
+        <disk type='file' device='cdrom'><source file='%s'/><target dev='hdc'/></disk>
+        """
+            .formatted(disk("system.raw"), disk("cd.raw")));
+    String arguments =
+        "<q:commandline xmlns:q='http://libvirt.org/schemas/domain/qemu/1.0'><q:arg value='-drive'/><q:arg value='if=none,format=raw,id=data,file=%s'/></q:commandline></domain>"
+            .formatted(disk("data.raw"));
+    String definition = libvirt.virsh("dumpxml", "nvme").replace("</domain>", arguments);
+    libvirt.virsh("define", Files.writeString(work.resolve("nvme.xml"), definition));
+    libvirt.virsh("start", "--paused", "nvme");
+    libvirt.virsh(
+        "qemu-monitor-command",
+        "nvme",
+        "--hmp",
+        "drive_add 0 if=none,format=raw,id=late,file=" + disk("late.raw"));
+
+    Cli.Outcome outcome = resident.run(cli, "--json", "backup", "nvme", "--no-checkpoint");
+    assertThat(outcome.status()).as(outcome.err()).isEqualTo(5);
+    assertThat(
+            JsonMapper.shared()
+                .readTree(outcome.out())
+                .at("/0/gaps")
+                .findValuesAsString("acceptance"))
+        .containsExactly("--exclude nvme:data", "--exclude nvme:late");
+    assertThat(resident.run(cli, "backups").status()).isEqualTo(5);
+    assertThat(
+            backUp("nvme", "--exclude=nvme:data", "--allow-incomplete=late")
+                .path("version")
+                .asInt())
+        .isEqualTo(2);
+    assertThat(resident.run(cli, "backups").status()).isZero();
+    libvirt.virsh("destroy", "nvme");
+    libvirt.virsh("undefine", "nvme");
+  }
+
   private Path disk(String name) {
     Path file = work.resolve(name);
     Tool.run("qemu-img", "create", "-q", "-f", name.replaceAll(".*\\.", ""), file, "16M");

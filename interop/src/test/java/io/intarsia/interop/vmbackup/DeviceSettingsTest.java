@@ -88,11 +88,11 @@ class DeviceSettingsTest {
     boolean starts = !vm.get("start").equals("no");
     Xml original = define();
     run(0, "init");
-    assertWarns(run(0, "backup", "vm").err(), "stopped");
+    assertWarns(backUp("stopped").err(), "stopped");
     if (starts) {
       libvirt.virsh("start", "--paused", "vm");
-      assertWarns(run(0, "backup", "vm").err(), "running");
-      assertThat(run(0, "backup", "vm").out()).asString().doesNotContain("bitmap");
+      assertWarns(backUp("running").err(), "running");
+      assertThat(backUp("running").out()).asString().doesNotContain("bitmap");
     }
     // The boot sector halts, so the result is "unknown".
     assertWarns(run(5, "test-boot", "vm", "--timeout=1s", "--memory=128M").err(), "boot");
@@ -101,6 +101,21 @@ class DeviceSettingsTest {
         false,
         starts ? List.of("--copy=" + work) : List.of("--copy=" + work, "--no-start"));
     restore(original, true, List.of(starts ? "--move-to=" + work : "--no-start"));
+  }
+
+  /** A disk that is left out is a gap, unless it is optional and missing. */
+  private Cli.Outcome backUp(String state) {
+    List<String> gaps =
+        cases.stream()
+            .filter(each -> !each.get(state).isEmpty())
+            .map(each -> each.children().getFirst())
+            .filter(disk -> disk.get("source", "startupPolicy").isEmpty())
+            .map(DeviceSettingsTest::key)
+            .toList();
+    Cli.Outcome outcome = run(gaps.isEmpty() ? 0 : 5, "backup", "vm");
+    assertThat(JsonMapper.shared().readTree(outcome.out()).at("/0/gaps").findValuesAsString("name"))
+        .containsExactlyInAnyOrderElementsOf(gaps);
+    return outcome;
   }
 
   private Xml define() throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -148,6 +149,34 @@ class RestoreTest {
     assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
         .contains("pc-q35-", "host-model", "<rng");
     assertSame(work.resolve("my-web-vda.qcow2"), system);
+  }
+
+  @Test
+  void restoresAKernelAndReportsWhatARollbackSkips() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    byte[] bytes = new byte[3 * MIB];
+    new Random(1).nextBytes(bytes);
+    Path kernel = Files.write(work.resolve("vmlinuz"), bytes);
+    libvirt.define("web", disk("system.qcow2", 1), disk("data.qcow2", 2));
+    String definition =
+        libvirt.virsh("dumpxml", "web").replace("</os>", "<kernel>" + kernel + "</kernel></os>");
+    libvirt.virsh("define", Files.writeString(work.resolve("web.xml"), definition));
+    run(cli, "backup", "web", "--exclude=web:vdb");
+
+    Files.writeString(kernel, "newer");
+    Cli.Outcome rollback =
+        resident.run(cli, "--json", "restore", "web", "--replace", "--no-safety-backup");
+    assertThat(rollback.status()).as(rollback.err()).isEqualTo(5);
+    assertThat(JsonMapper.shared().readTree(rollback.out()).get("gaps").findValuesAsString("name"))
+        .containsExactly("vdb", "kernel");
+    Files.write(kernel, bytes);
+    run(cli, "restore", "web", "--replace", "--no-safety-backup", "--allow-incomplete=vdb");
+
+    libvirt.virsh("undefine", "web");
+    Files.delete(kernel);
+    run(cli, "restore", "web", "--copy=" + work, "--no-start");
+    assertThat(libvirt.virsh("dumpxml", "web")).contains("<kernel>" + work + "/web-kernel<");
+    assertThat(work.resolve("web-kernel")).hasBinaryContent(bytes);
   }
 
   @Test

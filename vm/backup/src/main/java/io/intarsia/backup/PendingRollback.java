@@ -1,6 +1,7 @@
 package io.intarsia.backup;
 
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,13 @@ public final class PendingRollback {
 
   public static @Nullable Xml of(Xml domain) {
     return domain.first("metadata/intarsia:rollback");
+  }
+
+  /** The disks of such a VM are half written, so they must not become its newest backup. */
+  public static void requireNone(Xml domain) throws LibraryException {
+    if (of(domain) != null) {
+      throw new LibraryException("an earlier 'restore --replace' did not finish; run it again");
+    }
   }
 
   /** Like {@link #of}, but parses only a definition that may have a record. */

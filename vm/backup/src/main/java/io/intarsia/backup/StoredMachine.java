@@ -3,6 +3,7 @@ package io.intarsia.backup;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ListedFile;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param disks the stored disks, in the order of the version's disks
  * @param variables the UEFI variables, compressed with gzip; null for none
  * @param autostart whether the VM starts with its host
- * @param deviceFiles the state of the TPM, and small CD-ROM images
+ * @param deviceFiles the state of the TPM, small CD-ROM images and, only in a new backup, the files
+ *     of a direct kernel boot
  */
 public record StoredMachine(
     String definition,
@@ -40,7 +43,14 @@ public record StoredMachine(
     Origin origin,
     List<Attachment> deviceFiles,
     DroppedRanges dropped) {
-  /** The maximum number of device files. */
+  public static final String TPM = "tpm";
+  public static final String NVRAM = "nvram";
+
+  /** The names that exclude files from a backup, as a target excludes a disk. */
+  public static final List<String> EXCLUDABLE_FILES =
+      Stream.concat(Stream.of(TPM, NVRAM), GivenMachine.BOOT_FILES.stream()).toList();
+
+  /** The maximum number of device files, apart from boot files. */
   public static final int MAX_DEVICE_FILES = 8;
 
   /** The attachment that relates the disks to the live images that they were read from. */

@@ -36,7 +36,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
   private static final List<String> NEEDED_ONLY_BY_BACKUPS =
       List.of("scratch", "qemu-img", "libvirt");
 
-  private static final List<String> OF_OPTIONAL_JOBS = List.of("feeds", "job");
+  private static final List<String> OF_OPTIONAL_JOBS = List.of("feeds", "job", "gaps");
 
   private static final List<String> NEEDED_BY_TEST =
       List.of("temp", "scratch", "qemu-img", "libvirt");
@@ -69,6 +69,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
     checks.put("nightly", ServiceChecks::nightly);
     checks.put("job", () -> new JobCheck(program, job()).run());
 
+    checks.put("gaps", () -> new GapCheck(program, job(), virsh).run());
     Map<String, Probe> probes = new LinkedHashMap<>();
     checks.forEach((name, check) -> probes.put(name, new Probe(check, timeout)));
     try {

@@ -1,7 +1,7 @@
 package io.intarsia.cli.doctor;
 
 import io.intarsia.backup.libvirt.Virsh;
-import io.intarsia.backup.take.EncryptedVms;
+import io.intarsia.backup.take.BackupForecast;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.command.Intarsia;
@@ -16,6 +16,7 @@ import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreSettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,12 @@ record EncryptionCheck(Intarsia program, NightlySettings job) {
         }
       }
     } else if (store == Kind.PLAIN && virsh != null) {
-      List<String> vms = EncryptedVms.names(virsh, job.included(Vm.all(virsh)));
+      List<String> vms = new ArrayList<>();
+      for (Vm vm : job.included(Vm.all(virsh))) {
+        if (!BackupForecast.of(virsh, vm, job.of(vm).excludedDisks()).encrypted().isEmpty()) {
+          vms.add(vm.name());
+        }
+      }
       if (!vms.isEmpty()) {
         return "the encrypted disks of %s cannot be backed up to a plain store"
             .formatted(String.join(", ", vms));

@@ -3,13 +3,9 @@ package io.intarsia.cli.doctor;
 import io.intarsia.cli.command.modify.PatchCommand;
 import io.intarsia.command.AdvisoryMirror;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.table.Commands;
 import io.intarsia.library.scan.ScanFindings;
-import io.intarsia.nightly.settings.ServiceVariables;
 import io.intarsia.store.error.NoSuchStoreException;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,12 +13,7 @@ import java.util.Set;
 record FeedCheck(Intarsia timer) {
   Finding run() throws IOException {
     Map<String, String> environment = timer.streams().environment();
-    List<String> words = new ArrayList<>(List.of("patch"));
-    words.addAll(ServiceVariables.words(environment.getOrDefault("PATCH_OPTIONS", "--all")));
-    String[] arguments = words.toArray(String[]::new);
-    PatchCommand patch = new PatchCommand(timer);
-    Commands commands = (_, _) -> patch;
-    commands.line(timer, arguments).parseArgs(arguments);
+    PatchCommand patch = JobProgram.patchCommand(timer);
     if (!patch.hasOwnAdvisories()) {
       if (!AdvisoryMirror.isSet(environment)) {
         return Finding.skipped("patch downloads its feeds from osv.dev");

@@ -1,13 +1,17 @@
 package io.intarsia.cli.doctor;
 
+import io.intarsia.cli.command.modify.PatchCommand;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.table.Commands;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.nightly.settings.ServiceVariables;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The program as a timer runs it: with the job's variables, and without a terminal. */
@@ -27,6 +31,18 @@ final class JobProgram {
     Map<String, String> own = doctor.streams().environment();
     boolean isRoot = "root".equals(System.getProperty("user.name"));
     return of(doctor, isRoot ? environment(own, PATCH_VARIABLES) : own);
+  }
+
+  /** The command that the patch timer runs, with its options parsed. */
+  static PatchCommand patchCommand(Intarsia timer) throws IOException {
+    Map<String, String> environment = timer.streams().environment();
+    List<String> words = new ArrayList<>(List.of("patch"));
+    words.addAll(ServiceVariables.words(environment.getOrDefault("PATCH_OPTIONS", "--all")));
+    String[] arguments = words.toArray(String[]::new);
+    PatchCommand patch = new PatchCommand(timer);
+    Commands commands = (_, _) -> patch;
+    commands.line(timer, arguments).parseArgs(arguments);
+    return patch;
   }
 
   /** If the file exists, it replaces Intarsia's variables, since a timer inherits none. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,11 +68,31 @@ public record RememberedRuns(Map<String, String> environment, String store, Stri
     return runs.stream().limit(MAX_RUNS).toList();
   }
 
+  /** The jobs that have run on this host, for any store. */
+  public static List<String> jobs(Map<String, String> environment) throws IOException {
+    if (!Files.isDirectory(directory(environment))) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory(environment))) {
+      return files
+          .filter(file -> file.toString().endsWith(".runs"))
+          .flatMap(file -> read(file).stream())
+          .map(NightlyRun::job)
+          .filter(job -> !job.isEmpty())
+          .distinct()
+          .sorted()
+          .toList();
+    }
+  }
+
   public List<NightlyRun> read() {
+    return read(directory(environment).resolve(id(store) + suffix()));
+  }
+
+  private static List<NightlyRun> read(Path file) {
     try {
-      Path file = directory(environment).resolve(id(store) + suffix());
       List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-      return StoredRun.LIST.decode(suffix(), lines.isEmpty() ? null : lines.getFirst());
+      return StoredRun.LIST.decode(file.toString(), lines.isEmpty() ? null : lines.getFirst());
     } catch (IOException e) {
       DebugLog.ignored("cannot read the host's record of the runs", e);
       return List.of(); // the next run replaces it

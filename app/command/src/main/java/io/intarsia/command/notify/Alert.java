@@ -43,6 +43,7 @@ public record Alert(
         "1 live image has a problem with its journal",
         "%s live images have problems with their journals"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
+    NOTIFY("Notifications have stopped", "Notifications have stopped"),
     PATCH("1 image could not be patched", "%s images could not be patched"),
     PATCH_TIMER("Patching has stopped", "Patching has stopped on %s hosts"),
     SCAN("A scan has findings", "%s scans have findings"),

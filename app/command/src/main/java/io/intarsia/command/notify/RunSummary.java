@@ -3,10 +3,8 @@ package io.intarsia.command.notify;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;
-import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
-import io.intarsia.library.backup.NightlyStep.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +20,8 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
   String title() {
     String result =
         switch (run.state()) {
-          case RUNNING, SUCCEEDED -> "succeeded";
+          case RUNNING, SUCCEEDED -> run.isIncomplete() ? "was incomplete" : "succeeded";
+
           case STOPPED -> "was stopped";
           case FAILED, KILLED -> "failed";
         };
@@ -33,10 +32,11 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
   /** Failures come first, because chat services cut long messages off. */
   String text() {
     StringBuilder text = new StringBuilder(MessageLine.of("The job " + run.summary()) + "\n");
-    section(text, "Failed", steps(Outcome.FAILED));
+    section(text, "Failed", steps("failed"));
+    section(text, "Incomplete", steps("incomplete"));
     section(text, "Warnings", warnings);
-    section(text, "Skipped", steps(Outcome.SKIPPED));
-    section(text, "Succeeded", steps(Outcome.OK));
+    section(text, "Skipped", steps("skipped"));
+    section(text, "Succeeded", steps("ok"));
     return text
         + (isRecorded
             ? "\nFor the full logs, run this as the job's user:\n  " + command() + "\n"
@@ -54,10 +54,10 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
     return ShellQuoting.of(words);
   }
 
-  /** The last lines that each failed step has printed, apart from its own message. */
+  /** The last lines that each failed or incomplete step has printed, apart from its own message. */
   String logs() {
     StringBuilder text = new StringBuilder();
-    for (NightlyStep step : run.failures()) {
+    for (NightlyStep step : run.problems()) {
       List<String> lines =
           step.log().lines().filter(line -> !line.endsWith(step.message())).toList();
       if (!lines.isEmpty()) {
@@ -70,9 +70,9 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
     return text.toString();
   }
 
-  private List<String> steps(Outcome outcome) {
+  private List<String> steps(String outcome) {
     return run.steps().stream()
-        .filter(step -> step.outcome() == outcome)
+        .filter(step -> step.outcomeText().equals(outcome))
         .map(step ->
             step.message().isEmpty()
                 ? step.name() + " in " + Durations.text(step.millis() / 1000.0)
@@ -93,7 +93,7 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
     return new Outline(
         run.id(),
         run.host(),
-        BackupCheck.text(run.state()),
-        run.failures().stream().map(NightlyStep::name).toList());
+        run.stateText(),
+        run.problems().stream().map(NightlyStep::name).toList());
   }
 }

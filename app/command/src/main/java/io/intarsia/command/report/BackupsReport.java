@@ -38,7 +38,8 @@ public record BackupsReport(
 
   /**
    * A failure lasts until its job succeeds, whatever other jobs do. That of a host that has been
-   * retired stops counting after {@link #maxAge}.
+   * retired stops counting after {@link #maxAge}. The gaps of an incomplete run are those of its
+   * VMs.
    */
   public List<NightlyRun> failedRuns() {
     return runs.stream().filter(run -> run.state().isFailure() && isActive(run)).toList();
@@ -159,6 +160,7 @@ public record BackupsReport(
         .array("missingListings", vm.missingListings(), BackupsReport::missingListing)
         .put("retention", NightlyRun.retention(runs, vm))
         .array("checks", vm.checks(), (out, check) -> check(out.object(), check));
+    json.putGaps(vm.gaps());
     if (vm.offsiteVerified() != null) {
       check(json.object("offsiteVerified"), vm.offsiteVerified());
     }

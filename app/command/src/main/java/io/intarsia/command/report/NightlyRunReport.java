@@ -6,7 +6,6 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.backup.NightlyStep;
@@ -37,12 +36,12 @@ public final class NightlyRunReport {
         .left("HOST", run -> MessageLine.of(run.where()))
         .left("STARTED (UTC)", run -> Times.text(run.started()))
         .right("TIME", run -> Duration.between(run.started(), run.updated()).toMinutes() + " min")
-        .left("STATE", run -> BackupCheck.text(run.state()))
+        .left("STATE", run -> run.stateText())
         .left(
             "FAILED STEPS",
             run ->
                 MessageLine.of(
-                    run.failures().stream()
+                    run.problems().stream()
                         .map(NightlyStep::name)
                         .collect(Collectors.joining(", "))))
         .print(text, runs);
@@ -57,7 +56,7 @@ public final class NightlyRunReport {
           "%s: %s (%s)%s"
               .formatted(
                   step.name(),
-                  BackupCheck.text(step.outcome()),
+                  step.outcomeText(),
                   Durations.text(step.millis() / 1000.0),
                   step.message().isEmpty() ? "" : ": " + step.message());
       text.line().line(MessageLine.of(result));
@@ -92,7 +91,7 @@ public final class NightlyRunReport {
     return json.put("id", run.id())
         .put("host", run.host())
         .put("config", run.job().isEmpty() ? null : run.job())
-        .put("state", BackupCheck.text(run.state()))
+        .put("state", run.stateText())
         .put("started", run.started().toString())
         .put("updated", run.updated().toString())
         .put("next", run.next() == null ? null : run.next().toString());
@@ -106,7 +105,7 @@ public final class NightlyRunReport {
           .put("name", step.name())
           .put("uuid", step.vm())
           .put("retention", step.retention())
-          .put("result", BackupCheck.text(step.outcome()))
+          .put("result", step.outcomeText())
           .putSeconds("seconds", step.millis() / 1000.0)
           .put("message", step.message())
           .put("log", step.log())

@@ -36,35 +36,41 @@ public final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: the nightly job's max-age, or else 36h and any pause in its schedule.");
+          "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: the"
+              + " nightly job's max-age, or else 36h and any pause in its schedule.");
   private final Argument<String> forget =
       option(
           "--forget",
           "VM",
-          "Retire this VM (name or UUID): remove it from the list and keep its backups. To retire a nightly job, specify its host and settings file as HOST:FILE.");
+          "Retire this VM (name or UUID): remove it from the list and keep its backups. To retire a"
+              + " nightly job, specify its host and settings file as HOST:FILE.");
   private final Argument<Double> next =
       option(
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Print the backups to pass to 'intarsia test-boot' next. The list covers P percent of the VMs. Those that"
-              + " have gone longest without a test come first. VMs that failed their last test are always included.");
+          "Print the backups to pass to 'intarsia test-boot' next. The list covers P percent of the"
+              + " VMs. Those that have gone longest without a test come first. VMs that failed"
+              + " their last test are always included.");
   private final Argument<Boolean> runs =
       flag("--runs", "List the recent runs of the nightly job on each host.");
   private final Argument<String> run =
       option(
           "--run",
           "ID",
-          "Show a run of the nightly job with its settings, and the result and log of each step. ID can be 'latest'.");
+          "Show a run of the nightly job with its settings, and the result and log of each step. ID"
+              + " can be 'latest'.");
 
   public BackupsCommand(Intarsia program) {
     super(
         program,
         "List the backup status of each VM.",
-        "Shows each VM's last good backup, retention policy, last error and warnings, the state of the store's mirrors,"
-            + " and the last and next run of each nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"
-            + " if a VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the latest run of a nightly"
-            + " job failed or was killed, or if there are no backups at all.",
+        "Shows each VM's last good backup, retention policy, last error and warnings, the state of"
+            + " the store's mirrors, and the last and next run of each nightly job. A backup that"
+            + " has been removed or is damaged does not count as good. The exit status is 1 if a"
+            + " VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the"
+            + " latest run of a nightly job failed or was killed, or if there are no backups at"
+            + " all. Otherwise it is 5 if a VM's last good backup is incomplete.",
         "If you have no store of your own, the command uses the nightly job's store and key file.");
     examples(
         "intarsia backups",
@@ -145,12 +151,19 @@ public final class BackupsCommand extends LibraryCommand {
     BackupsReport report =
         new BackupsReport(vms, withLocalFailures(latest), mirrors(backups), limit, states);
     MirrorBaseGuard.warn(library, program);
+    vms.forEach(vm -> program.gaps().addAll(vm.gaps()));
     printResult(report::json, report::text);
-    long unhealthy = vms.stream().filter(vm -> states.apply(vm) != BackupStatus.State.GOOD).count();
+    long unhealthy =
+        vms.stream()
+            .map(states)
+            .filter(
+                state -> state != BackupStatus.State.GOOD && state != BackupStatus.State.INCOMPLETE)
+            .count();
     if (vms.isEmpty()) {
       program.note(
           hasBackups(library)
-              ? "this store holds VM backups, which 'intarsia list' shows, but not their status; for pushed backups, run this command on the host that sent them"
+              ? "this store holds VM backups, which 'intarsia list' shows, but not their status;"
+                  + " for pushed backups, run this command on the host that sent them"
               : "no VM has been backed up to this store; run 'intarsia backup --all'");
     } else if (unhealthy > 0) {
       program.note("VMs with backup problems: " + unhealthy + " of " + vms.size());

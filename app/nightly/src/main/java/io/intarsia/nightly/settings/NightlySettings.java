@@ -1,5 +1,6 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
@@ -91,16 +92,31 @@ public final class NightlySettings {
     return job;
   }
 
+  /** The one or two files in the name of a {@link #job}. */
+  public static List<Path> files(String job) {
+    return Stream.of(job.split("\\+(?=/)", 2)).map(Path::of).toList();
+  }
+
   /** The command {@code nightly} for this job, without the program's name. */
   public List<String> command(List<String> arguments) {
     List<String> words = new ArrayList<>(List.of("nightly"));
     if (!job.equals(NightlyRun.DEFAULT_JOB)) {
-      String[] files = job.split("\\+(?=/)", 2);
-      words.add("--config=" + files[0]);
-      Stream.of(files).skip(1).forEach(file -> words.add("--env-file=" + file));
+      List<Path> files = files(job);
+      words.add("--config=" + files.getFirst());
+      files.stream().skip(1).forEach(file -> words.add("--env-file=" + file));
     }
     words.addAll(arguments);
     return words;
+  }
+
+  /** Says which line of which file gives a VM a setting. */
+  public String lineFor(Vm vm, Key key, List<String> values) {
+    String value =
+        key.isList()
+            ? values.stream().map(TomlEditor::quoted).collect(Collectors.joining(", ", "[", "]"))
+            : TomlEditor.value(key, values);
+    return "the line %s = %s under %s in %s"
+        .formatted(key.text(), value, TomlEditor.header(vm), files(job).getFirst());
   }
 
   /** The {@link #command} as a user would type it. */
@@ -331,7 +347,7 @@ public final class NightlySettings {
     List<Assignment> exclusions = own(Key.EXCLUDE_DISKS, vm);
     for (Assignment each : exclusions) {
       each.values().stream()
-          .filter(disk -> !targets.contains(disk))
+          .filter(disk -> !targets.contains(disk) && !StoredMachine.EXCLUDABLE_FILES.contains(disk))
           .forEach(disk ->
               warnings.add("%s: %s has no disk '%s'".formatted(each.source(), vm.name(), disk)));
     }

@@ -142,7 +142,7 @@ final class TomlEditor {
     return lines.size();
   }
 
-  private static String header(Vm vm) {
+  static String header(Vm vm) {
     return "[vm." + (vm.name().matches("[\\w-]+") ? vm.name() : quoted(vm.name())) + "]";
   }
 
@@ -184,7 +184,7 @@ final class TomlEditor {
         "%s:%d: cannot change %s; edit the file by hand".formatted(file, at.start() + 1, what));
   }
 
-  private static String value(Key key, List<String> values) {
+  static String value(Key key, List<String> values) {
     if (values.size() > 1) {
       return values.stream().map(TomlEditor::quoted).collect(Collectors.joining(", ", "[", "]"));
     }
@@ -196,7 +196,7 @@ final class TomlEditor {
   }
 
   /** Not {@code Toml.tomlEscape}, which makes text outside ASCII unreadable. */
-  private static String quoted(String text) {
+  static String quoted(String text) {
     if (text.contains("\"") && text.matches("[^'\\p{Cc}\u00A0]*")) {
       return "'" + text + "'";
     }

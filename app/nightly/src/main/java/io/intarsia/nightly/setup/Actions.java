@@ -39,15 +39,20 @@ record Actions(NightlySettings settings, String libvirtUri) {
     }
     return switch (vm.stage()) {
       case DELETED ->
-          "This host no longer has the VM. Restore it, or retire it to keep its backups without expecting new ones.";
+          "This host no longer has the VM. Restore it, or retire it to keep its backups without"
+              + " expecting new ones.";
       case ELSEWHERE ->
           vm.isDefined()
-              ? "The VM is shut off here, and another host made its last backup. Adopt it if its current disks are here. Otherwise, skip it."
-              : "Another host backs up this VM. Check the job there, or retire the VM if it no longer exists.";
+              ? "The VM is shut off here, and another host made its last backup. Adopt it if its"
+                  + " current disks are here. Otherwise, skip it."
+              : "Another host backs up this VM. Check the job there, or retire the VM if it no"
+                  + " longer exists.";
       case ACTIVE ->
           switch (vm.state()) {
             case FAILED -> "Correct the cause of the error, and back up the VM again.";
             case UNBOOTABLE -> "Restore the backup as a new VM to see why it does not boot.";
+            case INCOMPLETE ->
+                "Make the missing parts available or exclude them, and back up the VM again.";
             case DAMAGED, MISSING, OLD, GOOD ->
                 vm.isDamaged()
                     ? "Back up the VM again, and check the store's disk."

@@ -358,7 +358,7 @@ public final class JobStatus {
   }
 
   private static void run(JsonOutput json, NightlyRun run) {
-    var failures = run.failures().stream().map(step -> step.name() + ": " + step.message());
+    var failures = run.problems().stream().map(step -> step.name() + ": " + step.message());
     NightlyRunReport.summary(json.object(), run).put("failures", failures.toList()).endObject();
   }
 

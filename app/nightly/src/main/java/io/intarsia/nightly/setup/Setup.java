@@ -40,10 +40,16 @@ public record Setup(
 
   public SetupReport run() throws IOException {
     StoreSetup.requireNoMirror(request.text(Key.STORE.text()));
+    String recovered = draft.settings().store().recoverFrom();
     for (Setting each : request.settings()) {
       if (each.vm() == null && each.key() != Key.SMTP) {
         draft.set(null, each.key(), each.values());
       }
+    }
+    if (recovered != null
+        && !draft.settings().isOn(Key.RECOVER_FROM)
+        && !request.has(Key.MIRROR.text())) {
+      ForgottenMirror.add(draft, recovered, warnings);
     }
     MailSetup mail = new MailSetup(draft, request);
     mail.prepare();
@@ -83,6 +89,9 @@ public record Setup(
       recovery.saveKey();
       draft.save();
       isSaved = true;
+      if (draft.hasChanged(Key.RECOVER_FROM)) {
+        ForgottenMirror.remember(settings);
+      }
       if (tables != null) {
         tables.update(settings);
         tables.remember(_ -> {}); // the job warns if it cannot either
@@ -206,7 +215,8 @@ public record Setup(
     for (String fingerprint : wanted) {
       if (keys.values().stream().noneMatch(key -> key.fingerprint().equals(fingerprint))) {
         throw new LibraryException(
-            "nothing was changed, because no SSH destination has presented a new host key with the fingerprint "
+            "nothing was changed, because no SSH destination has presented a new host key with the"
+                + " fingerprint "
                 + fingerprint);
       }
     }

@@ -82,8 +82,9 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
         .put("state", BackupCheck.text(vm.state()))
         .put("goodTime", goodTime().map(Instant::toString).orElse(null))
         .put("error", error == null ? null : error.text())
-        .put("warnings", status == null ? List.of() : status.warnings())
-        .put("attention", hasStore && vm.needsAttention())
+        .put("warnings", status == null ? List.of() : status.warnings());
+    json.putGaps(status == null ? List.of() : status.gaps());
+    json.put("attention", hasStore && vm.needsAttention())
         .put("advice", hasStore ? Actions.advice(vm) : null)
         .array("actions", hasStore ? actions.of(vm) : List.of(), Actions.Action::json)
         .put("pointCount", pointCount)

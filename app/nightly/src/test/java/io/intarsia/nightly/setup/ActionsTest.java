@@ -49,6 +49,7 @@ class ActionsTest {
             NOW,
             List.of(checks),
             null,
+            List.of(),
             List.of());
     var host = new VmLife.OnHost(VmLife.Presence.RUNNING, false, false, null);
     return Actions.advice(new VmLife("1", "web", host, status, BackupStatus.USUAL_MAX_AGE));

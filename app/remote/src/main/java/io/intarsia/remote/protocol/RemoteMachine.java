@@ -5,9 +5,11 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PackedRanges;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ public final class RemoteMachine {
     }
     List<Attachment> files = new ArrayList<>();
     for (SentMachine.File each : sent.files()) {
+      if (each.size() > Math.max(Attachment.MAX_BYTES, Budget.capacity() / 2)) {
+        throw new LibraryException("the server has too little memory for the VM's boot files");
+      }
       files.add(new Attachment(each.name(), next(each.size())));
     }
     List<RangeList> changed = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.bytes.RangeList;
-import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.manifest.BlockMap;
 import java.util.List;
@@ -52,8 +51,8 @@ record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
   /** Checks that the peer can hold the description in memory. */
   void requireBounds() throws MalformedMessageException {
     if (disks.size() > GivenMachine.MAX_DISKS
-        || files.size() > GivenMachine.MAX_FILES
-        || files.stream().anyMatch(file -> file.size < 0 || file.size > Attachment.MAX_BYTES)
+        || files.stream().anyMatch(file -> file.size < 0)
+        || !GivenMachine.areWithinLimits(files, File::name, File::size)
         || disks.stream().anyMatch(disk -> disk.size < 0 || disk.size > BlockMap.MAX_DISK_BYTES)
         || disks.stream().anyMatch(disk -> disk.changedRanges < 0 || disk.dataRanges < 0)
         || disks.stream().mapToLong(Disk::changedRanges).sum() > MAX_RANGES

@@ -2,6 +2,7 @@ package io.intarsia.server.alert;
 
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.bytes.text.SizeText;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Image;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.notify.Alert;
@@ -114,13 +115,20 @@ public final class AlertRules {
             last += " Its last %s failed.".formatted(name(check.kind()));
           }
         }
+        for (Gap gap : vm.gaps()) {
+          last += " " + gap.text() + ".";
+        }
         boolean boot = state == BackupStatus.State.UNBOOTABLE;
         boolean damaged = state == BackupStatus.State.DAMAGED;
-        long since = good == null ? 0 : good.time().getEpochSecond();
+        // Each night's backup has the same gaps, which need only one alert.
+        String cause =
+            state == BackupStatus.State.INCOMPLETE
+                ? "lacks " + vm.gaps().stream().map(Gap::name).toList()
+                : Long.toString(good == null ? 0 : good.time().getEpochSecond());
         alerts.add(
             new Alert(
                 Kind.BACKUP,
-                vm.uuid() + " " + (boot ? "boot" : damaged ? "damaged" : since),
+                vm.uuid() + " " + (boot ? "boot" : damaged ? "damaged" : cause),
                 vm.vm(),
                 (vm.host().isEmpty() ? "" : "on " + vm.host() + " ") + last + reason,
                 vm.image().isEmpty() ? List.of("backups") : List.of("backups", vm.image()),
@@ -184,7 +192,8 @@ public final class AlertRules {
                 Kind.COMMIT,
                 node.id(),
                 node.address(),
-                "is late with an automatic commit, so a VM's writes exist only on its host. The node's log has the cause.",
+                "is late with an automatic commit, so a VM's writes exist only on its host. The"
+                    + " node's log has the cause.",
                 List.of("nodes"),
                 "intarsia live"))
         .toList();

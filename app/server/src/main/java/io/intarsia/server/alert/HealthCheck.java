@@ -141,6 +141,12 @@ public record HealthCheck(
                     ? List.of()
                     : AlertRules.journals(
                         new LiveStates(library).of(library.liveRecords().list())));
+        if (user.administrator() && !user.isLimited()) {
+          results.check(
+              Kind.NOTIFY,
+              "The notification settings",
+              () -> new NotifyMarker(library.serviceFiles()).alerts());
+        }
         if (jobs != null) {
           results.check(Kind.JOB, "The list of jobs", () -> AlertRules.jobs(jobs.list(user)));
         }

@@ -61,7 +61,7 @@ final class BackupMetrics implements MultiCollector {
     for (NightlyRun run : runs) {
       if (run.isCurrent(runs)) {
         Labels labels = Labels.of("host", run.host(), "config", run.job()); // 'job' is reserved
-        jobsFailed.put(labels, run.state().isFailure() ? 1.0 : 0.0);
+        jobsFailed.put(labels, run.needsAttention() ? 1.0 : 0.0);
         jobAges.put(labels, age(run.started()));
       }
     }

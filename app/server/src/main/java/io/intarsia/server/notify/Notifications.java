@@ -14,6 +14,7 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
 import io.intarsia.server.alert.HealthCheck;
 import io.intarsia.server.alert.Invocation;
+import io.intarsia.server.alert.NotifyMarker;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Notifications {
-  private static final String FILE = "notify";
+  private static final String FILE = NotifyMarker.SETTINGS;
 
   private final LocalServices library;
   private final ServiceFiles files;
@@ -81,6 +82,7 @@ public final class Notifications {
               .forEach(changed::add);
           return after.equals(NotifySettings.OFF) ? null : JsonText.of(after);
         });
+    new NotifyMarker(files).set(!settings().channels().isEmpty());
     for (Channel channel : changed) {
       deliveries.forget(Recipient.of(channel));
     }
@@ -117,6 +119,7 @@ public final class Notifications {
       if (settings().channels().isEmpty()) {
         return List.of();
       }
+      markIfPossible();
       invocation = Invocation.of(library, lastRead.link());
       checkup = HealthCheck.forNotifications(library, jobs, now);
     } catch (IOException e) {
@@ -138,6 +141,15 @@ public final class Notifications {
           .forEach((owner, own) -> attempts.addAll(send(owner, remote, own, jobs != null, now)));
     }
     return attempts;
+  }
+
+  /** The settings of an earlier release have no marker. A full store must still send its alerts. */
+  private void markIfPossible() {
+    try {
+      new NotifyMarker(files).set(true);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot record that notifications are set up", e);
+    }
   }
 
   /** Causes are recorded before their message is sent, so two servers never both send it. */

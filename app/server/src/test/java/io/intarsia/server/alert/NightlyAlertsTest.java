@@ -60,7 +60,7 @@ class NightlyAlertsTest {
         List.of(
             new BackupStatus(
                 "web", "u", "kvm1", "web", at(100), false, null, null, List.of(), null, null,
-                List.of(), null, List.of()));
+                List.of(), null, List.of(), List.of()));
     List<Alert> alerts = NightlyAlerts.of(latest, vms, at(101));
     assertThat(String.join(", ", alerts.stream().map(Alert::cause).toList())).isEqualTo(cause);
   }
@@ -117,6 +117,7 @@ class NightlyAlertsTest {
                     null,
                     List.of(),
                     null,
+                    List.of(),
                     List.of()));
     List<Alert> alerts = NightlyAlerts.of(List.of(run), vms, at(now));
     assertThat(String.join(", ", alerts.stream().map(Alert::cause).toList())).isEqualTo(cause);

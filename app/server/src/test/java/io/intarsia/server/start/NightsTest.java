@@ -44,6 +44,7 @@ class NightsTest {
             null,
             List.of(),
             null,
+            List.of(),
             List.of());
     List<BackupRun> runs =
         List.of(

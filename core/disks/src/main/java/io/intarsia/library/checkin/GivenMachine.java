@@ -4,6 +4,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.error.LibraryException;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,12 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
 
   /** The maximum number of attached files. */
   public static final int MAX_FILES = 16;
+
+  /** The files of a direct kernel boot, named after libvirt's elements. Only they may be large. */
+  public static final List<String> BOOT_FILES = List.of("kernel", "initrd", "dtb", "shim");
+
+  /** The limit for all {@link #BOOT_FILES} together. */
+  public static final int MAX_BOOT_BYTES = 256 << 20;
 
   /** The note of a check-in that could not use the changes. */
   public static final String READ_IN_FULL =
@@ -73,11 +82,24 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
       throw new LibraryException(
           "a VM must have 1 to " + MAX_DISKS + " disks, not " + disks.size());
     }
-    if (files.size() > MAX_FILES
-        || files.stream().anyMatch(file -> file.bytes().length > Attachment.MAX_BYTES)) {
+    if (!areWithinLimits(files, Attachment::name, file -> file.bytes().length)) {
       throw new LibraryException(
-          "a VM can have at most " + MAX_FILES + " configuration files, up to 1 MiB each");
+          "a VM can have at most "
+              + MAX_FILES
+              + " configuration files, up to 1 MiB each, except for 256 MiB of boot files");
     }
+  }
+
+  /** Whether a VM may have so many files of these sizes. */
+  public static <T> boolean areWithinLimits(
+      List<T> files, Function<T, String> name, ToIntFunction<T> size) {
+    Predicate<T> boots = file -> BOOT_FILES.contains(name.apply(file));
+    return files.size() <= MAX_FILES
+        && files.stream().filter(boots).mapToLong(size::applyAsInt).sum() <= MAX_BOOT_BYTES
+        && files.stream()
+            .filter(boots.negate())
+            .mapToInt(size)
+            .allMatch(it -> it <= Attachment.MAX_BYTES);
   }
 
   /**

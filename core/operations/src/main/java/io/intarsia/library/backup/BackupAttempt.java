@@ -1,12 +1,13 @@
 package io.intarsia.library.backup;
 
 import io.intarsia.bytes.security.Passwords;
+import io.intarsia.catalog.Gap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to back up a VM. It has a version, an error, or both if a later step failed. With
- * only warnings, the VM was skipped.
+ * only warnings or gaps, the VM was skipped.
  *
  * @param vm the VM's name in libvirt
  * @param host the host that made the attempt
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param consistency the state of the guest's file systems in that version, such as {@code frozen};
  *     null if unknown
  * @param millis how long it took; 0 if neither that nor {@code readBytes} is known
+ * @param gaps those that the user has not accepted
  */
 public record BackupAttempt(
     String vm,
@@ -26,7 +28,8 @@ public record BackupAttempt(
     List<String> warnings,
     @Nullable String consistency,
     long millis,
-    long readBytes) {
+    long readBytes,
+    List<Gap> gaps) {
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final int MAX_ERROR_LENGTH = 1000;
@@ -52,6 +55,34 @@ public record BackupAttempt(
     consistency = consistency == null ? null : line(consistency, MAX_CONSISTENCY_LENGTH);
     millis = Math.max(0, millis);
     readBytes = Math.max(0, readBytes);
+    gaps = gaps.stream().limit(BackupGaps.MAX_GAPS).map(BackupAttempt::shortened).toList();
+  }
+
+  /** An attempt without gaps. */
+  public BackupAttempt(
+      String vm,
+      String uuid,
+      String host,
+      String image,
+      @Nullable Integer version,
+      @Nullable String error,
+      List<String> warnings,
+      @Nullable String consistency,
+      long millis,
+      long readBytes) {
+    this(
+        vm, uuid, host, image, version, error, warnings, consistency, millis, readBytes, List.of());
+  }
+
+  private static Gap shortened(Gap gap) {
+    String reason = line(Passwords.hidden(gap.reason()), MAX_WARNING_LENGTH);
+    return Gap.of(
+            gap.kind(),
+            line(gap.image(), MAX_NAME_LENGTH),
+            null,
+            line(gap.name(), MAX_NAME_LENGTH),
+            reason)
+        .acceptedBy(line(gap.acceptance(), MAX_WARNING_LENGTH));
   }
 
   static String line(String text, int maxLength) {

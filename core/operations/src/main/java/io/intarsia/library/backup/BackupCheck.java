@@ -24,6 +24,9 @@ public record BackupCheck(
   static final String NOT_RECORDED =
       "cannot record this result, so 'intarsia backups' will not show it: ";
 
+  /** Begins the detail of a boot test that has not passed, although the VM's earlier ones had. */
+  public static final String PASSED_BEFORE = "an earlier backup has passed, but now: ";
+
   public enum Kind {
     VERIFIED(0),
     BOOTED(1),
@@ -75,6 +78,11 @@ public record BackupCheck(
   /** The name of a kind, an outcome or a state in output. */
   public static String text(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether this boot test or an earlier one has passed. */
+  public boolean hasEverPassed() {
+    return outcome == Outcome.PASSED || detail.startsWith(PASSED_BEFORE);
   }
 
   boolean isFailureSince(int oldestVersion) {

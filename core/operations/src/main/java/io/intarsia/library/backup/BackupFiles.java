@@ -20,6 +20,7 @@ import java.util.List;
 record BackupFiles(Workspace workspace) {
   private static final String ENTRIES = "backups/";
   private static final String DETAILS = "backup-details/";
+  private static final String GAPS = "backup-gaps/";
   private static final String CHECKS = "backup-checks/";
   private static final String OFFSITE_CHECKS = "backup-offsite/";
   private static final String HISTORIES = "backup-history/";
@@ -28,6 +29,8 @@ record BackupFiles(Workspace workspace) {
       new EntryList<>("backup attempts", BackupHistory::write, BackupHistory::read);
   private static final EntryList<BootOutput.Stored> BOOT_LIST =
       new EntryList<>("boot tests", BootOutput.Stored::write, BootOutput.Stored::read);
+  private static final EntryList<BackupGaps> GAPS_LIST =
+      new EntryList<>("backup gaps", BackupGaps::write, BackupGaps::read);
   private static final EntryList<StoredCheck> CHECK_LIST =
       new EntryList<>("backup checks", StoredCheck::write, StoredCheck::read);
   private static final EntryList<BackupEntry> ENTRY_LIST =
@@ -60,7 +63,8 @@ record BackupFiles(Workspace workspace) {
 
   private static BackupEntry damaged(String name, Instant now) {
     String text =
-        "this backup status file is damaged; the VMs listed in it will reappear after their next backup";
+        "this backup status file is damaged; the VMs listed in it will reappear after their next"
+            + " backup";
     return new BackupEntry(
         name, name, "", "", 0, "", now, true, new BackupError(now, text), List.of());
   }
@@ -68,6 +72,10 @@ record BackupFiles(Workspace workspace) {
   /** The details of all entries, except those in damaged files. */
   List<BackupDetails> details() throws IOException {
     return intact(DETAILS_LIST, DETAILS);
+  }
+
+  List<BackupGaps> gaps() throws IOException {
+    return intact(GAPS_LIST, GAPS);
   }
 
   List<StoredCheck> checks() throws IOException {
@@ -136,6 +144,16 @@ record BackupFiles(Workspace workspace) {
         };
     String directory = kind == BackupCheck.Kind.OFFSITE_VERIFIED ? OFFSITE_CHECKS : CHECKS;
     change(CHECK_LIST, directory + shard(uuid), change, prune);
+  }
+
+  /** Changes the gaps in a VM's file, then drops those that belong to no entry. */
+  void changeGaps(String uuid, Change<BackupGaps> change) throws IOException {
+    Change<BackupGaps> prune =
+        all -> {
+          List<BackupEntry> entries = all.isEmpty() ? List.of() : entries(ENTRIES + shard(uuid));
+          all.removeIf(each -> entries.stream().noneMatch(each::belongsTo));
+        };
+    change(GAPS_LIST, GAPS + shard(uuid), change, prune);
   }
 
   /** Changes the histories in a VM's file, then drops those that belong to no entry. */

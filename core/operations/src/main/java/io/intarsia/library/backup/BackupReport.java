@@ -75,6 +75,7 @@ final class BackupReport {
           }
         });
     BackupEntry entry = Objects.requireNonNull(current.get());
+    files.changeGaps(uuid, gaps -> addGaps(gaps, entry, version));
     files.changeDetails(uuid, details -> addDetails(details, entry, version));
     if (!isSkipped()) {
       files.changeHistories(uuid, histories -> addRun(histories, entry));
@@ -111,6 +112,15 @@ final class BackupReport {
     return attempt.version() == null && attempt.error() == null;
   }
 
+  private void addGaps(List<BackupGaps> all, BackupEntry entry, @Nullable VersionId version) {
+    all.removeIf(each ->
+        each.key().equals(entry.key())
+            && (each.version() == null || each.version().equals(version)));
+    if (!attempt.gaps().isEmpty()) {
+      all.add(new BackupGaps(entry.key(), version, attempt.gaps()));
+    }
+  }
+
   private void addDetails(
       List<BackupDetails> details, BackupEntry entry, @Nullable VersionId version) {
     // Times have a resolution of seconds, so an earlier attempt may match the entry too.
@@ -133,7 +143,7 @@ final class BackupReport {
   private @Nullable VersionId version(Catalog catalog, long imageId) throws IOException {
     Integer number = attempt.version();
     if (number == null) {
-      if (attempt.error() == null && attempt.warnings().isEmpty()) {
+      if (attempt.error() == null && attempt.warnings().isEmpty() && attempt.gaps().isEmpty()) {
         throw new LibraryException(
             "cannot record the backup's result: it names neither a stored version nor a problem");
       }

@@ -1,17 +1,20 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.manifest.Texts;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The stored summary of a {@link BackupAttempt}.
  *
  * @param version the version that it created; 0 for none
+ * @param warnings includes the reasons for its gaps
  * @param millis how long it took; 0 if neither that nor {@code readBytes} is known
  */
 public record BackupRun(
@@ -29,7 +32,8 @@ public record BackupRun(
         time,
         version,
         attempt.error(),
-        attempt.warnings(),
+        Stream.concat(attempt.gaps().stream().map(Gap::reason), attempt.warnings().stream())
+            .toList(),
         attempt.consistency(),
         attempt.millis(),
         attempt.readBytes());

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.catalog.Gap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the latest check of each kind, except the one below
  * @param offsiteVerified the latest verification of the off-site copies, or null
  * @param missingListings those of the last good backup, each of which also has a warning
+ * @param gaps what the last good backup lacks, and what has kept the VM from a backup since
  */
 public record BackupStatus(
     String vm,
@@ -38,7 +40,8 @@ public record BackupStatus(
     @Nullable Instant listed,
     List<BackupCheck> checks,
     @Nullable BackupCheck offsiteVerified,
-    List<MissingListing> missingListings) {
+    List<MissingListing> missingListings,
+    List<Gap> gaps) {
 
   /** A nightly backup may be half a day late. */
   public static final Duration USUAL_MAX_AGE = Duration.ofHours(36);
@@ -65,7 +68,10 @@ public record BackupStatus(
     /** A boot test failed, and none has passed since. */
     UNBOOTABLE,
     /** A backup failed verification, and there is no newer good one. */
-    DAMAGED
+    DAMAGED,
+
+    /** The last good backup lacks a disk or a file that the user has not excluded. */
+    INCOMPLETE
   }
 
   /**
@@ -87,7 +93,10 @@ public record BackupStatus(
     if (verified != null && verified.isFailureSince(lastGood.version())) {
       return State.DAMAGED;
     }
-    return bootFailed() ? State.UNBOOTABLE : State.GOOD;
+    if (bootFailed()) {
+      return State.UNBOOTABLE;
+    }
+    return gaps.isEmpty() ? State.GOOD : State.INCOMPLETE;
   }
 
   /** Whether a boot test failed, and none has passed since. */

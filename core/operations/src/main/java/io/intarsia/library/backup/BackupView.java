@@ -1,6 +1,7 @@
 package io.intarsia.library.backup;
 
 import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.Version;
@@ -58,6 +59,7 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
   BackupStatus status(
       BackupEntry entry,
       List<BackupDetails> details,
+      List<BackupGaps> allGaps,
       List<StoredCheck> checks,
       OffsiteCopies copies,
       MissingListings listings,
@@ -76,6 +78,10 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
     GoodBackup good = null;
     String consistency = null;
     List<MissingListing> missing = List.of();
+    List<Gap> gaps = new ArrayList<>();
+    allGaps.stream()
+        .filter(each -> each.version() == null && each.belongsTo(entry))
+        .forEach(each -> gaps.addAll(each.gaps()));
     List<Made> made = ReceivedBackups.addedTo(entry, catalog);
     for (int i = 0; i < made.size() && good == null; i++) {
       VersionId id = made.get(i).version();
@@ -87,6 +93,9 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
         good = new GoodBackup(image.name(), (int) id.number(), time);
         missing = listings.of(Objects.requireNonNull(catalog.version(id)));
         missing.forEach(each -> warnings.add(each.warning(image.name() + "@" + id.number())));
+        allGaps.stream()
+            .filter(each -> id.equals(each.version()) && each.belongsTo(entry))
+            .forEach(each -> gaps.addAll(each.gaps()));
         for (BackupDetails each : details) {
           consistency = id.equals(each.version()) ? each.consistency() : consistency;
         }
@@ -115,7 +124,8 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
         now,
         List.copyOf(latest.values()),
         offsiteVerified,
-        missing);
+        missing,
+        gaps.stream().distinct().toList());
   }
 
   /** Adds what an older release left: its last error, and its backups even if they are removed. */

@@ -6,8 +6,9 @@ import java.io.IOException;
 /** Keeps encrypted data out of plain stores, unless their administrator has chosen otherwise. */
 public final class DecryptedCopies {
   public static final String REMEDY =
-      "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted on' for the destination store"
-          + " (see \"Plain copies of encrypted data\" in docs/guides/upgrading.md)";
+      "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted"
+          + " on' for the destination store (see \"Plain copies of encrypted data\" in"
+          + " docs/guides/upgrading.md)";
 
   private DecryptedCopies() {}
 
@@ -15,7 +16,12 @@ public final class DecryptedCopies {
    * @param source names the encrypted data, as in "the disk vda"
    */
   public static void requireAccepted(String source, BackupRecords destination) throws IOException {
-    if (!destination.acceptsEncryptedSources()) {
+    requireAccepted(source, destination.acceptsEncryptedSources());
+  }
+
+  /** The same for a destination that has been asked already, or is yet to be created. */
+  public static void requireAccepted(String source, boolean isAccepted) throws LibraryException {
+    if (!isAccepted) {
       throw new LibraryException(source + " is encrypted, but its copy would not be; " + REMEDY);
     }
   }

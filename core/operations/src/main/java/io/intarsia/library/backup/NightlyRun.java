@@ -192,15 +192,35 @@ public record NightlyRun(
     return steps.stream().filter(step -> step.outcome() == NightlyStep.Outcome.FAILED).toList();
   }
 
+  /** The steps that failed or are incomplete. */
+  public List<NightlyStep> problems() {
+    return steps.stream().filter(NightlyStep::isProblem).toList();
+  }
+
+  /** Whether no step failed, but one has gaps. */
+  public boolean isIncomplete() {
+    return state == State.SUCCEEDED && steps.stream().anyMatch(NightlyStep::isIncomplete);
+  }
+
+  /** Whether it has ended without doing all of its work. */
+  public boolean needsAttention() {
+    return state.isFailure() || isIncomplete();
+  }
+
+  /** The state in output. */
+  public String stateText() {
+    return isIncomplete() ? "incomplete" : BackupCheck.text(state);
+  }
+
   /** The state in words, with the names of the first steps that failed. */
   public String summary() {
-    List<NightlyStep> failures = failures();
+    List<NightlyStep> failures = isIncomplete() ? problems() : failures();
     String names =
         failures.stream().limit(3).map(NightlyStep::name).collect(Collectors.joining(", "));
     String more = failures.size() > 3 ? " and " + (failures.size() - 3) + " more" : "";
     return switch (state) {
       case RUNNING -> "is running";
-      case SUCCEEDED -> "succeeded";
+      case SUCCEEDED -> isIncomplete() ? "was incomplete: " + names + more : "succeeded";
       case FAILED -> "failed: " + names + more;
       case STOPPED -> "was stopped before it finished";
       case KILLED -> "ended without a result: it was killed, or its host lost power or the store";
@@ -275,7 +295,8 @@ public record NightlyRun(
         vm.listed(),
         vm.checks(),
         vm.offsiteVerified(),
-        vm.missingListings());
+        vm.missingListings(),
+        vm.gaps());
   }
 
   /** This run, as killed if it claims to be running on this host and its process is gone. */
@@ -292,7 +313,7 @@ public record NightlyRun(
   }
 
   /** A finished run is returned unchanged. */
-  NightlyRun killed() {
+  public NightlyRun killed() {
     if (state != State.RUNNING) {
       return this;
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param vm the UUID of the VM that the step backs up; null for other steps
  * @param retention that VM's policy in words, such as {@code 7 daily, 4 weekly} or {@code all}
  * @param millis how long the step took
- * @param message why it failed or was skipped, or its progress while it runs; may be empty
+ * @param message why it failed, was skipped or is {@linkplain #isIncomplete incomplete}, or its
+ *     progress while it runs; may be empty
  * @param log what it printed; untrusted text whose only control character is the line feed
  */
 public record NightlyStep(
@@ -78,6 +79,20 @@ public record NightlyStep(
     return log.length() <= length
         ? this
         : new NightlyStep(name, vm, retention, outcome, millis, message, shortened(log, length));
+  }
+
+  /** Whether it did all that it could, but has gaps. Its message describes them. */
+  public boolean isIncomplete() {
+    return outcome == Outcome.OK && !message.isEmpty();
+  }
+
+  public boolean isProblem() {
+    return outcome == Outcome.FAILED || isIncomplete();
+  }
+
+  /** The outcome in output. */
+  public String outcomeText() {
+    return isIncomplete() ? "incomplete" : BackupCheck.text(outcome);
   }
 
   boolean hasEnded() {

@@ -113,6 +113,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       List<BackupEntry> entries = files.all();
       Map<String, List<BackupDetails>> details =
           files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
+      List<BackupGaps> gaps = files.gaps();
       List<StoredCheck> allChecks = files.checks();
       var checks = allChecks.stream().collect(Collectors.groupingBy(StoredCheck::uuid));
       Instant now = workspace.now();
@@ -127,7 +128,8 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
             List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, ownChecks, copies, listings, marks, catalog, now));
+            list.add(
+                view.status(entry, own, gaps, ownChecks, copies, listings, marks, catalog, now));
           }
         }
         runs.forEach(run -> list.replaceAll(run::applyTo));
@@ -261,6 +263,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     }
     files.change(uuids.getFirst(), entries -> entries.removeAll(matches));
     files.changeDetails(uuids.getFirst(), _ -> {});
+    files.changeGaps(uuids.getFirst(), _ -> {});
     files.changeChecks(uuids.getFirst(), BackupCheck.Kind.VERIFIED, _ -> {});
     files.changeChecks(uuids.getFirst(), BackupCheck.Kind.OFFSITE_VERIFIED, _ -> {});
     files.changeHistories(uuids.getFirst(), _ -> {});

@@ -28,7 +28,7 @@ class BackupClocksTest {
     GoodBackup good = new GoodBackup("web", 1, BackupView.time(made, NOW, warnings));
     return new BackupStatus(
             "web", "", "", "web", NOW, false, good, null, warnings, null, NOW, List.of(), null,
-            List.of())
+            List.of(), List.of())
         .state(BackupStatus.USUAL_MAX_AGE);
   }
 

@@ -173,16 +173,10 @@ public final class OffsiteCopy {
   /** Damage in an older backup does not hold up the newer ones. */
   private void sendUnsent(OffsiteImage image, int lastGood) throws IOException {
     List<Integer> unsent = image.unsent(lastGood);
-    Set<VersionSummary> due = Set.copyOf(image.upTo(lastGood));
+
     for (VersionSummary each : image.missing()) {
-      String name = names(List.of(each));
       if (each.lost() > 0) {
-        damagedOriginals.add(name);
-      } else if (due.contains(each) && !unsent.contains(each.version())) {
-        progress.note(
-            ("did not push %s, because its number is taken at the destination; copy it with"
-                    + " 'intarsia push %1$s STORE --as NAME'")
-                .formatted(name));
+        damagedOriginals.add(names(List.of(each)));
       }
     }
     for (int number : unsent) {

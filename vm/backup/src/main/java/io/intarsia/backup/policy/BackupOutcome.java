@@ -2,6 +2,7 @@ package io.intarsia.backup.policy;
 
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.catalog.Gap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param result the stored backup, which a failed attempt may have too
  * @param removed the versions that retention removed
  * @param error null unless the attempt failed
+ * @param gaps what the backup lacks, or why a skipped VM has none
  * @param foundDamage whether damage was found in the store, however the attempt ended
  */
 public record BackupOutcome(
@@ -24,6 +26,7 @@ public record BackupOutcome(
     List<Integer> removed,
     @Nullable String error,
     List<String> warnings,
+    List<Gap> gaps,
     boolean foundDamage) {
 
   public enum Kind {
@@ -38,19 +41,29 @@ public record BackupOutcome(
   private static final String NO_LONGER_EXISTS = "skipped: the VM no longer exists";
 
   public static BackupOutcome failed(Vm vm, String host, String error) {
-    return new BackupOutcome(vm, host, "", Kind.FAILED, null, List.of(), error, List.of(), false);
+    return new BackupOutcome(
+        vm, host, "", Kind.FAILED, null, List.of(), error, List.of(), List.of(), false);
   }
 
   public static BackupOutcome gone(Vm vm, String host, String image) {
     return new BackupOutcome(
-        vm, host, image, Kind.GONE, null, List.of(), null, List.of(NO_LONGER_EXISTS), false);
+        vm,
+        host,
+        image,
+        Kind.GONE,
+        null,
+        List.of(),
+        null,
+        List.of(NO_LONGER_EXISTS),
+        List.of(),
+        false);
   }
 
   /** Fails the attempt, or adds to the reasons why it failed. */
   public BackupOutcome withError(String text) {
     String all = error == null ? text : error + "; " + text;
     return new BackupOutcome(
-        vm, host, image, Kind.FAILED, result, removed, all, warnings, foundDamage);
+        vm, host, image, Kind.FAILED, result, removed, all, warnings, gaps, foundDamage);
   }
 
   /** A backup that was stored before its run was cancelled is good. Its error becomes a warning. */
@@ -60,11 +73,16 @@ public record BackupOutcome(
     }
     List<String> all = Stream.concat(warnings.stream(), Stream.of(error)).toList();
     return new BackupOutcome(
-        vm, host, image, Kind.BACKED_UP, result, removed, null, all, foundDamage);
+        vm, host, image, Kind.BACKED_UP, result, removed, null, all, gaps, foundDamage);
   }
 
   public BackupOutcome withDamageFound() {
-    return new BackupOutcome(vm, host, image, kind, result, removed, error, warnings, true);
+    return new BackupOutcome(vm, host, image, kind, result, removed, error, warnings, gaps, true);
+  }
+
+  public BackupOutcome withGaps(List<Gap> other) {
+    return new BackupOutcome(
+        vm, host, image, kind, result, removed, error, warnings, other, foundDamage);
   }
 
   /** The reason why the VM was skipped or is gone. */

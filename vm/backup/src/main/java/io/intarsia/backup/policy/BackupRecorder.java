@@ -17,7 +17,9 @@ public final class BackupRecorder {
   public static void record(LibraryServices library, BackupOutcome outcome, long millis)
       throws IOException {
     if (outcome.kind() == Kind.GONE
-        || (outcome.kind() == Kind.SKIPPED && outcome.warnings().isEmpty())) {
+        || (outcome.kind() == Kind.SKIPPED
+            && outcome.warnings().isEmpty()
+            && outcome.gaps().isEmpty())) {
       return;
     }
     BackupResult result = outcome.result();
@@ -39,7 +41,8 @@ public final class BackupRecorder {
                 warnings,
                 result == null ? null : result.consistency().key(),
                 millis,
-                disks.stream().mapToLong(BackupResult.Disk::readBytes).sum()));
+                disks.stream().mapToLong(BackupResult.Disk::readBytes).sum(),
+                outcome.gaps().stream().filter(gap -> !gap.accepted()).toList()));
   }
 
   /** Monitoring would miss a backup that is not recorded, so that is a failure. */

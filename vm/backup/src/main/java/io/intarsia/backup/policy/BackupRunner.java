@@ -8,6 +8,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +60,7 @@ public record BackupRunner(
     String image = task.image() == null ? ImageName.plain(vm) : task.image();
     BackupResult result = null;
     List<Integer> removed = List.of();
+    Set<Gap> gaps = new LinkedHashSet<>();
     String error = null;
     boolean foundDamage = false;
     long startNanos = System.nanoTime();
@@ -66,7 +69,7 @@ public record BackupRunner(
       image = task.image() == null ? ImageName.of(library, vm) : image;
       IOException unprotected = protectBases(vm, warnings);
       preparation.run();
-      result = host.backUp(library, request(task, image, log), warnings);
+      result = host.backUp(library, request(task, image, log, gaps::add), warnings);
       if (result != null) {
         foundDamage = result.version().foundDamage() || result.version().lost() > 0;
         if (unprotected != null) {
@@ -90,7 +93,16 @@ public record BackupRunner(
     DebugLog.event(
         "backup of {}: {} after {}", DebugLog.name(vm.name()), kind, DebugLog.since(startNanos));
     return new BackupOutcome(
-        vm, hostname, image, kind, result, removed, error, warnings.all(), foundDamage);
+        vm,
+        hostname,
+        image,
+        kind,
+        result,
+        removed,
+        error,
+        warnings.all(),
+        result == null && error != null ? List.of() : List.copyOf(gaps),
+        foundDamage);
   }
 
   /**
@@ -110,7 +122,8 @@ public record BackupRunner(
     }
   }
 
-  private BackupRequest request(BackupTask task, String image, Consumer<String> log) {
+  private BackupRequest request(
+      BackupTask task, String image, Consumer<String> log, Consumer<Gap> gaps) {
     return new BackupRequest(
         task.vm(),
         hostname,
@@ -124,7 +137,8 @@ public record BackupRunner(
         task.adopt(),
         message,
         Set.copyOf(task.drop()),
-        task.isManual());
+        task.isManual(),
+        gaps);
   }
 
   private boolean isGone(Vm vm) {

@@ -10,7 +10,6 @@ import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -34,18 +33,13 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       String uuid,
       RestoreTargets places,
       Directories directories) {
-    Path directory = places.copies() ? places.directory() : directories.images();
+
     Map<String, Path> media = new TreeMap<>();
     for (Xml drive : domain.all("devices/disk")) {
       String target = drive.get("target", "dev");
       if (drive.get("device").equals("cdrom")
           && machine.deviceFile(StoredMachine.cdrom(target)) != null) {
-        String stem = places.stem() + "-" + target;
-        Path file = directory.resolve(stem + ".iso");
-        for (int n = 2; Files.exists(file, LinkOption.NOFOLLOW_LINKS); n++) {
-          file = directory.resolve(stem + "-" + n + ".iso");
-        }
-        media.put(target, file);
+        media.put(target, places.newFile(target, ".iso", directories));
       }
     }
     return new NewDeviceFiles(machine, Tpm.of(domain, uuid, directories), media);
@@ -86,7 +80,8 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       }
     } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
       warnings.accept(
-          "the TPM state was not restored, because an earlier VM with the same UUID left its state in "
+          "the TPM state was not restored, because an earlier VM with the same UUID left its state"
+              + " in "
               + tpm.state()
               + ". To restore the state, overwrite that file with the backup's attachment "
               + tpm.attachment()
@@ -96,18 +91,20 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
 
   /** Rolls a stopped VM's TPM back, provided that its version and libvirt secret are unchanged. */
   static void replaceTpm(
-      StoredMachine machine, Xml domain, Directories directories, Consumer<String> warnings)
+      StoredMachine machine, Xml domain, Directories directories, RollbackGaps skipped)
       throws IOException {
     Tpm tpm = Tpm.of(domain, domain.text("uuid"), directories);
     Tpm stored = Tpm.of(Xml.parse(machine.definition()), domain.text("uuid"), directories);
-    byte[] state = tpm != null && tpm.equals(stored) ? machine.deviceFile(tpm.attachment()) : null;
-    if (tpm != null && state != null) {
+    byte[] state = stored == null ? null : machine.deviceFile(stored.attachment());
+    if (tpm != null && tpm.equals(stored) && state != null) {
       Files.deleteIfExists(tpm.state()); // the VM cannot start until the rollback is complete
-      Files.write(new Undo(warnings).createFile(tpm.state()), state, StandardOpenOption.SYNC);
+      Files.write(
+          new Undo(skipped.notices()).createFile(tpm.state()), state, StandardOpenOption.SYNC);
+    } else if (state != null) {
+      skipped.add(
+          StoredMachine.TPM, "the TPM state is not restored: the VM no longer has such a TPM");
     } else if (domain.first("devices/tpm") != null) {
-      warnings.accept("the TPM is left unchanged: the backup has no matching TPM state");
-    } else if (stored != null) {
-      warnings.accept("the TPM state in the backup is not restored: the VM no longer has a TPM");
+      skipped.notices().accept("the TPM is left unchanged: the backup has no TPM state");
     }
   }
 }

@@ -11,6 +11,7 @@ import io.intarsia.backup.take.SafetyBackup;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.LibraryException;
@@ -63,9 +64,15 @@ public record Replace(
   /**
    * @param safetyBackup the version that undoes the rollback, or empty
    * @param undo the command that restores that version, or empty
+   * @param gaps what was not rolled back
    */
   public record Result(
-      ImageReference version, Vm vm, List<Disk> disks, String safetyBackup, String undo) {}
+      ImageReference version,
+      Vm vm,
+      List<Disk> disks,
+      String safetyBackup,
+      String undo,
+      List<Gap> gaps) {}
 
   public record Disk(String target, Path path, long writtenBytes) {}
 
@@ -83,7 +90,8 @@ public record Replace(
       Map<String, Path> disks,
       Set<Path> shared,
       boolean whole,
-      boolean resumes) {}
+      boolean resumes,
+      List<Gap> gaps) {}
 
   /** A new or resumed rollback. {@code domain} is the VM's definition as it was found. */
   private record Rollback(Vm vm, Xml domain, Xml record, VersionDetails target) {}
@@ -117,7 +125,8 @@ public record Replace(
           disks,
           shared,
           isWhole(rollback.record()),
-          isWriting(rollback.record()));
+          isWriting(rollback.record()),
+          skipped(rollback, checks).all());
     } finally {
       Files.deleteIfExists(work.resolve("nbd"));
       Files.delete(work);
@@ -191,8 +200,8 @@ public record Replace(
       record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
     } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
       throw new LibraryException(
-          "an earlier 'restore --replace' did not finish, and it covered disks that you have not selected; repeat"
-              + " this command without --disk");
+          "an earlier 'restore --replace' did not finish, and it covered disks that you have not"
+              + " selected; repeat this command without --disk");
     } else if (backup.equals(record.get("argument"))
         || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
       target = library.show(ImageReference.parse(record.get("version")));
@@ -212,7 +221,8 @@ public record Replace(
       if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !confirm.test(path)) {
         throw new LibraryException(
             path
-                + " may be in use on another host; if the VM is not running on any host, use --yes");
+                + " may be in use on another host; if the VM is not running on any host, use"
+                + " --yes");
       }
     }
     RollbackChecks checks =
@@ -226,6 +236,7 @@ public record Replace(
     Vm vm = rollback.vm();
     Xml record = rollback.record();
     Map<String, ImagePatch> patches = checks.patches();
+    RollbackGaps skipped = skipped(rollback, checks);
     if (rollback.target().summary().lost() > 0) {
       // Fails without a needless safety backup, unless the damage is outside these disks.
       checks.compare();
@@ -245,11 +256,25 @@ public record Replace(
       }
     }
     if (isWhole(record)) {
-      UefiVariables.of(checks.machine()).replace(rollback.domain(), directories, progress::note);
-      NewDeviceFiles.replaceTpm(checks.machine(), rollback.domain(), directories, progress::note);
+      UefiVariables.of(checks.machine()).replace(rollback.domain(), directories, skipped);
+      NewDeviceFiles.replaceTpm(checks.machine(), rollback.domain(), directories, skipped);
     }
     Uninterrupted.run(() -> release(vm, record));
-    return new Result(checks.version(), vm, written, record.get("safety"), undoCommand(record));
+    return new Result(
+        checks.version(), vm, written, record.get("safety"), undoCommand(record), skipped.all());
+  }
+
+  /** A user who has selected disks has asked for nothing else. */
+  private RollbackGaps skipped(Rollback rollback, RollbackChecks checks) throws IOException {
+    var skipped = new RollbackGaps(rollback.vm().name(), new ArrayList<>(), progress::note);
+    if (isWhole(rollback.record())) {
+      skipped.addDisks(rollback.domain(), checks.machine(), checks.patches().keySet());
+      skipped.addBootFiles(
+          rollback.domain(),
+          StoredBootFiles.of(library, rollback.target(), checks.machine()),
+          checks.version());
+    }
+    return skipped;
   }
 
   /** The disks to write, by target, after the checks that need none of their data. */
@@ -259,8 +284,7 @@ public record Replace(
     List<String> stored = machine.disks().stream().map(StoredMachine.Disk::target).toList();
     DiskLayout.requireSameTargets(
         Xml.parse(machine.definition()), domain, disks(record).isEmpty() ? stored : disks(record));
-    Map<String, HostImage> images =
-        new ReplacedDisks(virsh, domain, progress::note).choose(stored, disks(record));
+    Map<String, HostImage> images = new ReplacedDisks(virsh, domain).choose(stored, disks(record));
     Map<String, ImagePatch> patches = new LinkedHashMap<>();
     for (Map.Entry<String, HostImage> each : images.entrySet()) {
       Path path = each.getValue().path();

@@ -11,10 +11,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** Chooses the images that a rollback writes, from the VM's current definition. */
-record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
+record ReplacedDisks(Virsh virsh, Xml domain) {
 
   /** The top images of the wanted targets. If none is wanted, all that the VM may write. */
   Map<String, HostImage> choose(List<String> stored, List<String> wanted) throws IOException {
@@ -24,16 +23,11 @@ record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
       boolean isOwn = disk.first("readonly") == null && disk.first("shareable") == null;
       if (isOwn && stored.contains(target) && (wanted.isEmpty() || wanted.contains(target))) {
         chosen.put(target, image(target, disk));
-      } else if (wanted.isEmpty() && disk.get("device").matches("disk|lun")) {
-        warnings.accept(
-            target + " is not restored: it is read-only, shareable or not in the backup");
       }
     }
     for (String target : wanted.isEmpty() ? stored : wanted) {
       if (!chosen.containsKey(target) && (!wanted.isEmpty() || chosen.isEmpty())) {
         throw refusal(target, "it is read-only, shareable, or missing from the VM or the backup");
-      } else if (!chosen.containsKey(target)) {
-        warnings.accept(target + " is not restored: the VM has no such writable disk");
       }
     }
     // Locks do not protect the disks and backing files of stopped VMs.

@@ -64,6 +64,8 @@ public record Restore(
       Definition definition,
       RestoreTargets places,
       NewDeviceFiles devices,
+      StoredBootFiles bootFiles,
+      Map<String, Path> bootPlaces,
       UefiVariables variables,
       boolean variablesFit,
       boolean autostart,
@@ -98,6 +100,7 @@ public record Restore(
       define(vm.identity(), vm.definition(), vm.hypervisor().host(), vm.findings(), undo);
       createVariables(vm, undo);
       vm.devices().write(undo, progress::note);
+      vm.bootFiles().write(vm.bootPlaces(), undo);
       Restored.Server server =
           new NewDisks(library, live, vm.hypervisor(), request.disks())
               .make(vm.version(), vm.places(), diskUndo, progress);
@@ -143,11 +146,14 @@ public record Restore(
     NewDeviceFiles devices =
         NewDeviceFiles.of(machine, domain, identity.uuid(), places, hypervisor.directories());
     devices.check(virsh, findings);
+    StoredBootFiles bootFiles = StoredBootFiles.of(library, details, machine);
+    Map<String, Path> bootPlaces = bootFiles.places(domain, places, hypervisor.directories());
     Definition.Storage storage =
         new Definition.Storage(
             places.disks(),
             UefiVariables.areUsedBy(domain) ? places.variables() : null,
-            devices.media());
+            devices.media(),
+            bootPlaces);
     Definition definition =
         Definition.of(domain.toString(), identity, storage, host, request.trusted());
     String origin = machine.origin().host();
@@ -169,6 +175,8 @@ public record Restore(
         definition,
         places,
         devices,
+        bootFiles,
+        bootPlaces,
         variables,
         variablesFit,
         autostart,
@@ -262,7 +270,8 @@ public record Restore(
       throw new LibraryException(
           "a VM named '"
               + identity.name()
-              + "' was defined by another process during the restore; run the command again to restore the backup as a separate VM");
+              + "' was defined by another process during the restore; run the command again to"
+              + " restore the backup as a separate VM");
     }
     undo.add("the VM " + identity.uuid(), () -> undefine(identity.uuid()));
     Uninterrupted.run(new DomainDefiner(virsh, definition.text(), findings)::define);

@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.MirrorDirectories;
@@ -76,6 +77,16 @@ record RestoreTargets(
               : new DiskSource.Live(name, socket()));
     }
     return disks;
+  }
+
+  /** A free path for another file of the VM: beside its copies, or else among libvirt's images. */
+  Path newFile(String name, String extension, Directories directories) {
+    Path parent = copies ? directory : directories.images();
+    Path file = parent.resolve(stem + "-" + name + extension);
+    for (int n = 2; exists(file); n++) {
+      file = parent.resolve(stem + "-" + name + "-" + n + extension);
+    }
+    return file;
   }
 
   Path variables() {

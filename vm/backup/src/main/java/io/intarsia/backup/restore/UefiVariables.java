@@ -12,7 +12,6 @@ import io.intarsia.backup.take.Firmware;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 
 /** Gives a VM the UEFI variables of a backup, in the format that its firmware uses. */
 record UefiVariables(StoredVariables stored) {
@@ -36,7 +35,7 @@ record UefiVariables(StoredVariables stored) {
   }
 
   /** Overwrites the variables of an existing VM, if its firmware can use the stored ones. */
-  void replace(Xml domain, Directories directories, Consumer<String> warnings) throws IOException {
+  void replace(Xml domain, Directories directories, RollbackGaps skipped) throws IOException {
     String name = Firmware.variablesFile(domain, directories);
     if (name.isEmpty()) {
       return;
@@ -53,9 +52,13 @@ record UefiVariables(StoredVariables stored) {
             };
     if (fits) {
       stored.write(file, format);
+    } else if (size() > 0) {
+      skipped.add(
+          StoredMachine.NVRAM,
+          "the UEFI variables are left unchanged: the VM has no NVRAM file that matches the"
+              + " backup");
     } else {
-      warnings.accept(
-          "the UEFI variables are left unchanged: the VM has no NVRAM file that matches the backup");
+      skipped.notices().accept("the UEFI variables are left unchanged: the backup has none");
     }
   }
 

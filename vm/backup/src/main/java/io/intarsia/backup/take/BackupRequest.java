@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.plan.Junk;
 import java.nio.file.Path;
@@ -13,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the name of the VM's host
  * @param image receives the version
- * @param excluded the targets of disks to leave out, such as {@code vdb}
+ * @param excluded the names of disks and files to leave out, such as {@code vdb}
  * @param scratch the directory for QEMU's scratch files; null to choose one
  * @param freeze whether to freeze the file systems if the VM has a guest agent
  * @param log receives a line for each disk before it is read
  * @param adopt whether to back up a stopped VM whose newest backup came from another host
  * @param message the user's addition to the version's message, or empty
  * @param drop what to store as zeros
+ * @param gaps receives what cannot be stored, even if no version is created; perhaps repeatedly
  */
 public record BackupRequest(
     Vm vm,
@@ -34,7 +36,8 @@ public record BackupRequest(
     boolean adopt,
     String message,
     Set<Junk> drop,
-    boolean isManual) {
+    boolean isManual,
+    Consumer<Gap> gaps) {
 
   /** A request that leaves the stopped VMs of other hosts alone. */
   public BackupRequest(
@@ -49,7 +52,7 @@ public record BackupRequest(
       Consumer<String> log) {
     this(
         vm, host, image, excluded, scratch, tracking, freeze, limit, log, false, "", Set.of(),
-        false);
+        false, _ -> {});
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.formats.image.Attachment;
-import io.intarsia.library.progress.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,16 +16,17 @@ import org.jspecify.annotations.Nullable;
 public final class Firmware {
   private Firmware() {}
 
-  /** The compressed UEFI variables, or null. Warns about state that is not backed up. */
-  static byte @Nullable [] variables(Xml definition, Directories directories, Progress progress)
+  /** The compressed UEFI variables, or null. */
+  static byte @Nullable [] variables(Xml definition, Directories directories, BackupScope scope)
       throws IOException {
-    if (definition.all("devices/memory").stream()
-        .anyMatch(m -> m.get("model").matches("nvdimm|virtio-pmem"))) {
-      progress.note("the VM's persistent memory is not backed up");
+    if (!scope.includes(StoredMachine.NVRAM)) {
+      return null;
     }
     String path = variablesFile(definition, directories);
     if (!definition.get("os/nvram", "type").matches("|file")) {
-      progress.note("the VM's UEFI variables are not backed up: they are not in a local file");
+      scope.fileLeftOut(
+          StoredMachine.NVRAM,
+          "the VM's UEFI variables are not backed up: they are not in a local file");
       return null;
     }
     // libvirt creates the file when the VM first starts.
@@ -37,7 +38,9 @@ public final class Firmware {
       Files.copy(Path.of(path), out);
     }
     if (bytes.size() > Attachment.MAX_BYTES) {
-      progress.note("the VM's UEFI variables are not backed up: they exceed 1 MiB when compressed");
+      scope.fileLeftOut(
+          StoredMachine.NVRAM,
+          "the VM's UEFI variables are not backed up: they exceed 1 MiB when compressed");
       return null;
     }
     return bytes.toByteArray();

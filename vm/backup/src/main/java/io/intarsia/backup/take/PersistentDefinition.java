@@ -4,7 +4,6 @@ import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * The domain XML that a backup stores: the persistent one, in which libvirt has not yet resolved
@@ -17,12 +16,10 @@ final class PersistentDefinition {
    * Adds the stored disks that are only attached to the running VM.
    *
    * @param text the output of {@code dumpxml --inactive}
-   * @param state the VM's current XML
    */
-  static String of(String text, Xml state, List<VmDisk> stored, Consumer<String> warnings)
-      throws IOException {
+  static String of(String text, List<VmDisk> stored) throws IOException {
     Xml definition = Xml.parse(text);
-    List<String> attached = VmDisk.elements(state).stream().map(d -> target(d)).toList();
+
     boolean changed = false;
     for (VmDisk disk : stored) {
       List<Xml> defined = VmDisk.elements(definition);
@@ -37,12 +34,6 @@ final class PersistentDefinition {
         changed = true;
       }
     }
-    for (Xml disk : VmDisk.elements(definition)) {
-      if (!attached.contains(target(disk))) {
-        warnings.accept(
-            target(disk) + " is not backed up: it will not be attached until the VM's next start");
-      }
-    }
     return changed ? definition.toString() : text;
   }
 
@@ -50,7 +41,7 @@ final class PersistentDefinition {
     return disk.get("target", "dev");
   }
 
-  private static Map<String, String> source(Xml disk) {
+  static Map<String, String> source(Xml disk) {
     Map<String, String> attributes = disk.all("source").getFirst().attributes();
     attributes.remove("index");
     return attributes;

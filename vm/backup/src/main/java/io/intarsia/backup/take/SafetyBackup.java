@@ -52,7 +52,8 @@ public final class SafetyBackup {
             true,
             "",
             Set.of(),
-            false);
+            false,
+            _ -> {}); // the rollback writes to nothing else
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(

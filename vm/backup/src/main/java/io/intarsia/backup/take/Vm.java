@@ -67,10 +67,9 @@ public record Vm(String uuid, String name) {
     return known;
   }
 
-  /** The target names of its disks, such as {@code vda}, without CD-ROMs and floppies. */
+  /** The names of its disks, such as {@code vda}, without CD-ROMs and floppies. */
   public List<String> diskTargets(Virsh virsh) throws IOException {
-    Xml domain = Xml.parse(virsh.run("dumpxml", uuid));
-    return VmDisk.elements(domain).stream().map(disk -> disk.get("target", "dev")).toList();
+    return VmSurvey.of(virsh, this, /* mayTaint= */ false).diskNames();
   }
 
   /** Whether the text is its name or UUID. */

@@ -37,7 +37,7 @@ public record VmBackup(
   /**
    * Backs up the VM.
    *
-   * @return null if it has no disk to store, or was skipped with a warning
+   * @return null if it has no disk that can be stored, or was skipped with a warning
    * @throws LibraryException if no version was created
    */
   public @Nullable BackupResult run() throws IOException {
@@ -53,17 +53,22 @@ public record VmBackup(
 
   private @Nullable BackupResult run(boolean mayRetry) throws IOException {
     Vm vm = request.vm();
-    Xml state = Xml.parse(virsh.run("dumpxml", vm.uuid()));
-    if (PendingRollback.of(state) != null
+    VmSurvey survey = VmSurvey.of(virsh, vm, request.tracking() == Tracking.BITMAPS);
+    if (PendingRollback.of(survey.state()) != null
         && !SafetyBackup.image(library, vm).equals(request.image())) {
-      throw new LibraryException("an earlier 'restore --replace' did not finish; run it again");
+      PendingRollback.requireNone(survey.state());
     }
-    DiskSelection selection = new DiskSelection(request.excluded(), progress::note);
-    boolean isRunning = !state.get("id").isEmpty();
-    if (isRunning && selection.areAllTransient(state) && virsh.lists(vm.uuid(), "--persistent")) {
-      state = Xml.parse(virsh.run("dumpxml", "--inactive", vm.uuid())); // read as if it were off
+    String warning = survey.isRunning() ? null : OtherHost.warning(library, request);
+    if (warning != null) {
+      progress.note(warning);
+      return null;
     }
-    List<VmDisk> disks = VmDisk.of(virsh, selection.from(state));
+    DiskSelection selection = DiskSelection.of(virsh, vm, survey, scope());
+    for (String target : selection.encrypted()) {
+      DecryptedCopies.requireAccepted("the disk " + target, library.backups());
+    }
+    Xml state = selection.state();
+    List<VmDisk> disks = VmDisk.of(virsh, selection.disks());
     if (disks.isEmpty()) {
       return null;
     }
@@ -75,12 +80,12 @@ public record VmBackup(
             locked, state, history, policy(true, before), before, Consistency.CRASH, mayRetry);
       }
     }
-    String warning = isRunning ? null : OtherHost.warning(library, request);
-    if (warning != null) {
-      progress.note(warning);
-      return null;
-    }
+
     return storeStopped(state, disks, BackupHistory.read(library, request.image(), vm), mayRetry);
+  }
+
+  private BackupScope scope() {
+    return new BackupScope(request.vm().name(), request.excluded(), request.gaps(), progress::note);
   }
 
   /**
@@ -137,11 +142,6 @@ public record VmBackup(
       Consistency unfrozen,
       boolean mayRetry)
       throws IOException {
-    for (VmDisk disk : vm.disks()) {
-      if (disk.isEncrypted()) {
-        DecryptedCopies.requireAccepted("the disk " + disk.target(), library.backups());
-      }
-    }
     long logBytes = vm.logBytes();
     Batch afterBegin = new Batch(virsh);
     Batch.Reply<String> definition =
@@ -163,7 +163,7 @@ public record VmBackup(
         Consistency consistency = freeze == Freeze.Outcome.HELD ? Consistency.FROZEN : unfrozen;
         StoredMachine machine =
             machine(
-                PersistentDefinition.of(definition.get(), state, vm.disks(), progress::note),
+                PersistentDefinition.of(definition.get(), vm.disks()),
                 autostarted.get().contains(request.vm().uuid()),
                 state,
                 tracking,
@@ -254,11 +254,11 @@ public record VmBackup(
         definition,
         tracking.checkpoint(),
         tracking.storedDisks(),
-        Firmware.variables(state, directories, progress),
+        Firmware.variables(state, directories, scope()),
         autostart,
         new StoredMachine.Origin(
             request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT), time),
-        new DeviceFiles(virsh, directories, progress::note).read(state, Xml.parse(definition)),
+        new DeviceFiles(virsh, directories, scope()).read(state, Xml.parse(definition)),
         DroppedRanges.NONE);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.catalog.Gap;
 import io.intarsia.formats.image.Attachment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +24,20 @@ class DeviceFilesTest {
   @TempDir Path home;
   private final List<String> warnings = new ArrayList<>();
 
+  private final List<Gap> gaps = new ArrayList<>();
+
   private List<String> stored(String devices) throws IOException {
-    Xml domain = Xml.parse("<domain><uuid>id</uuid><devices>" + devices + "</devices></domain>");
+    return stored("", devices, Set.of());
+  }
+
+  private List<String> stored(String os, String devices, Set<String> excluded) throws IOException {
+    Xml domain =
+        Xml.parse(
+            "<domain><uuid>id</uuid><os>%s</os><devices>%s</devices></domain>"
+                .formatted(os, devices));
     Directories directories = new Directories("qemu:///session", Map.of("HOME", home.toString()));
-    return new DeviceFiles(new Virsh("test:///default"), directories, warnings::add)
+    BackupScope scope = new BackupScope("web", excluded, gaps::add, warnings::add);
+    return new DeviceFiles(new Virsh("test:///default"), directories, scope)
         .read(domain, domain).stream().map(Attachment::name).toList();
   }
 
@@ -48,13 +60,25 @@ class DeviceFilesTest {
   }
 
   @Test
-  void warnsIfTheTpmStateIsUnreadable() throws IOException {
+  void onlyAnUnreadableTpmStateIsAGap() throws IOException {
     assertThat(stored(TPM)).isEmpty();
     Path other = Files.writeString(home.resolve("other"), "private");
     Files.createSymbolicLink(state("tpm2", "tpm2-00.permall"), other);
     assertThat(stored(TPM)).isEmpty();
     assertThat(stored("<tpm><backend type='passthrough'/></tpm>")).isEmpty();
-    assertThat(warnings).hasSize(3).allMatch(each -> each.contains("TPM state is not backed up"));
+    assertThat(warnings).hasSize(2).allMatch(each -> each.contains("TPM state is not backed up"));
+    assertThat(gaps).map(Gap::acceptance).containsExactly("--exclude web:tpm");
+  }
+
+  @Test
+  void aMissingBootFileIsAGapUnlessItIsExcluded() throws IOException {
+    String os =
+        "<kernel>%s</kernel><initrd>%s/gone</initrd>"
+            .formatted(Files.write(home.resolve("vmlinuz"), new byte[2 << 20]), home);
+    assertThat(stored(os, "", Set.of("initrd"))).containsExactly("kernel");
+    assertThat(gaps).isEmpty();
+    assertThat(stored(os, "", Set.of())).containsExactly("kernel");
+    assertThat(gaps).map(Gap::name).containsExactly("initrd");
   }
 
   @Test

@@ -6,12 +6,12 @@ import io.intarsia.backup.DroppedRanges;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +34,7 @@ class FirmwareTest {
         Firmware.variables(
             Xml.parse("<domain><name>web</name><os firmware='efi'/></domain>"),
             new Directories("qemu:///session", Map.of("HOME", home.toString())),
-            Progress.none());
+            new BackupScope("web", Set.of(), _ -> {}, _ -> {}));
     assertThat(
             new StoredMachine(
                     "",

@@ -69,7 +69,8 @@ public final class Machines {
     } else if (wanted == Firmware.BIOS) {
       throw new UnsupportedGuestException(
           image
-              + " is an arm64 system and needs UEFI with an EFI system partition; only x86 guests can boot without");
+              + " is an arm64 system and needs UEFI with an EFI system partition; only x86 guests"
+              + " can boot without");
     }
     return Firmware.UEFI;
   }
@@ -101,7 +102,9 @@ public final class Machines {
     Architecture architecture = GuestArchitecture.named(domain.get("os/type", "arch"), image);
     if (domain.first("os/kernel") != null) {
       throw new UnsupportedGuestException(
-          image + " uses direct kernel boot, and the kernel is not in the backup");
+          image
+              + " uses direct kernel boot, which needs libvirt; use 'intarsia restore' to start"
+              + " it");
     }
     Firmware chosen =
         supported(firmware == null ? firmware(domain) : firmware, architecture, image);

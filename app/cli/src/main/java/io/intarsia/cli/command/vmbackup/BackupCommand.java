@@ -50,7 +50,8 @@ public final class BackupCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to store the backup in, which must not belong to another VM. Default: the VM's name.");
+          "The image to store the backup in, which must not belong to another VM. Default: the VM's"
+              + " name.");
   private final Argument<Boolean> all =
       flag("--all", "Back up all VMs on this host, running or not.");
   private final Argument<List<String>> exclude =
@@ -62,19 +63,20 @@ public final class BackupCommand extends LibraryCommand {
   private final Argument<Path> scratch =
       directoryOption(
           "--scratch",
-          "The directory for QEMU's scratch files, which hold the old contents of blocks that the guest overwrites"
-              + " during the backup. Default: the disk's directory or, if space is short there, one of libvirt's"
-              + " directories.");
+          "The directory for QEMU's scratch files, which hold the old contents of blocks that the"
+              + " guest overwrites during the backup. Default: the disk's directory or, if space is"
+              + " short there, one of libvirt's directories.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
-          "Track changes in the qcow2 disks instead of in memory, so that backups stay incremental after the VM restarts."
-              + " This creates a libvirt checkpoint, which interferes with snapshots and 'virsh undefine'.");
+          "Track changes in the qcow2 disks instead of in memory, so that backups stay incremental"
+              + " after the VM restarts. This creates a libvirt checkpoint, which interferes with"
+              + " snapshots and 'virsh undefine'.");
   private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",
-          "Do not track changes at all, so that every backup reads the disks in full. This is not the default:"
-              + " without either option, changes are tracked in memory.");
+          "Do not track changes at all, so that every backup reads the disks in full. This is not"
+              + " the default: without either option, changes are tracked in memory.");
   private final Argument<Boolean> noFreeze =
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
@@ -83,8 +85,8 @@ public final class BackupCommand extends LibraryCommand {
           described(
                   "--drop",
                   "WHAT",
-                  "Store zeros in place of swap space or page files, unless the guest is hibernated. WHAT is a comma-separated"
-                      + " list of: swap, pagefile.")
+                  "Store zeros in place of swap space or page files, unless the guest is"
+                      + " hibernated. WHAT is a comma-separated list of: swap, pagefile.")
               .splitRegex(",")
               .converters(Converters::backupDrop)
               .completionCandidates(List.of(Junk.SWAP.label(), Junk.PAGEFILE.label())));
@@ -92,10 +94,10 @@ public final class BackupCommand extends LibraryCommand {
       options(
           "--set",
           "VM:KEY=VALUE",
-          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory"
-              + " and each --keep option, as in keep-daily=N. With checkpoint=memory, the dirty"
-              + " bitmaps stay in QEMU's memory, as they do by default. Separate settings with commas. You can repeat"
-              + " --set.");
+          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no,"
+              + " checkpoint=yes|no|memory and each --keep option, as in keep-daily=N. With"
+              + " checkpoint=memory, the dirty bitmaps stay in QEMU's memory, as they do by"
+              + " default. Separate settings with commas. You can repeat --set.");
   private final Argument<String> pre =
       option(
           "--pre-command",
@@ -105,14 +107,15 @@ public final class BackupCommand extends LibraryCommand {
       option(
           "--post-command",
           "COMMAND",
-          "Run this shell command after each VM's backup. $INTARSIA_RESULT is ok, failed or skipped.");
+          "Run this shell command after each VM's backup. $INTARSIA_RESULT is ok, failed or"
+              + " skipped.");
   private final Argument<Duration> hookTimeout =
       option(
           "--hook-timeout",
           "TIME",
           Durations::parse,
-          "End --pre-command or --post-command when it has neither printed anything nor transferred data for this"
-              + " long, such as 90s or 1h. Default: 5m.");
+          "End --pre-command or --post-command when it has neither printed anything nor transferred"
+              + " data for this long, such as 90s or 1h. Default: 5m.");
   private final Argument<Boolean> adopt =
       flag("--adopt", "Back up a stopped VM even if its newest backup came from another host.");
   private final Argument<RateLimit> limit = rateOption("Read");
@@ -144,12 +147,15 @@ public final class BackupCommand extends LibraryCommand {
     super(
         program,
         "Back up a libvirt VM, running or not.",
-        "Stores the VM's definition and a point-in-time copy of all its disks as a new version of an image. The"
-            + " exit status is 1 if the backup of any VM failed.",
-        "Dirty bitmaps track the guest's writes, so that later backups read only what has changed. There are three"
-            + " modes. By default, the bitmaps are in QEMU's memory: the disk files are not modified, and the first backup"
-            + " after a restart reads the disks in full. With --checkpoint, they are stored in the qcow2 disks and survive"
-            + " a restart. With --no-checkpoint, there are none. In --set, the modes are checkpoint=memory, yes and no.");
+        "Stores the VM's definition and a point-in-time copy of all its disks as a new version of"
+            + " an image. The exit status is 1 if the backup of any VM failed, and 5 if it lacks a"
+            + " disk or file that you have not excluded.",
+        "Dirty bitmaps track the guest's writes, so that later backups read only what has changed."
+            + " There are three modes. By default, the bitmaps are in QEMU's memory: the disk files"
+            + " are not modified, and the first backup after a restart reads the disks in full."
+            + " With --checkpoint, they are stored in the qcow2 disks and survive a restart. With"
+            + " --no-checkpoint, there are none. In --set, the modes are checkpoint=memory, yes and"
+            + " no.");
     this.hosts = hosts;
     examples(
         "sudo intarsia backup web",
@@ -262,9 +268,16 @@ public final class BackupCommand extends LibraryCommand {
     program.progress().vm(each.name());
     Consumer<String> disks = log.get() ? program::hint : _ -> {};
     BackupOutcome outcome =
-        new HookedBackup(runner, hooks(), program.progress(), disks, /* requiresVm= */ !all.get())
+        new HookedBackup(
+                runner,
+                hooks(),
+                program.progress(),
+                disks,
+                program.gaps().accepted(),
+                /* requiresVm= */ !all.get())
             .run(task(each));
     program.progress().vm(null);
+    program.gaps().addAll(outcome.gaps());
     if (!program.json()) {
       try (TextOutput text = text()) {
         BackupReport.text(text, outcome);

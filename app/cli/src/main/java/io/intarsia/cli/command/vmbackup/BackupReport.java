@@ -2,6 +2,7 @@ package io.intarsia.cli.command.vmbackup;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.BackupResult;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -57,7 +58,8 @@ final class BackupReport {
     json.endArray().put("error", outcome.error()).array("warnings");
     general.forEach(json::add);
     outcome.warnings().forEach(json::add);
-    json.endArray().endObject();
+    json.endArray().putGaps(outcome.gaps());
+    json.endObject();
   }
 
   static void text(TextOutput text, BackupOutcome outcome) throws IOException {
@@ -78,7 +80,8 @@ final class BackupReport {
             + "@"
             + version.version()
             + ", "
-            + result.consistency().description());
+            + result.consistency().description()
+            + (Gap.anyOpen(outcome.gaps()) ? ", incomplete" : ""));
     for (BackupResult.Disk disk : result.disks()) {
       String read = "read " + Sizes.text(disk.readBytes()) + " of " + Sizes.text(disk.sizeBytes());
       String why = disk.whyInFull();

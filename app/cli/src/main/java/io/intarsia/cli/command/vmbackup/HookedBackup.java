@@ -5,6 +5,7 @@ import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.policy.BackupRecorder;
 import io.intarsia.backup.policy.BackupRunner;
 import io.intarsia.backup.policy.BackupTask;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.nightly.process.BackupHooks;
 import java.io.IOException;
@@ -22,12 +23,14 @@ record HookedBackup(
     BackupHooks hooks,
     Progress progress,
     Consumer<String> log,
+    AcceptedGaps accepted,
     boolean requiresVm) {
 
   /** An interrupted backup is recorded before this throws. */
   BackupOutcome run(BackupTask task) throws InterruptedIOException {
     long start = System.nanoTime();
     BackupOutcome outcome = withHooks(task);
+    outcome = outcome.withGaps(accepted.mark(outcome.gaps()));
     boolean isInterrupted = Thread.interrupted();
     try {
       BackupRecorder.record(runner.library(), outcome, (System.nanoTime() - start) / 1_000_000);

@@ -19,6 +19,7 @@ import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.Checklist;
 import io.intarsia.nightly.DryRun;
+import io.intarsia.nightly.HostRuns;
 import io.intarsia.nightly.HostState;
 import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
@@ -28,6 +29,7 @@ import io.intarsia.nightly.Preflight;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
+import io.intarsia.nightly.setup.ForgottenMirror;
 import io.intarsia.nightly.setup.JobStatus;
 import io.intarsia.nightly.setup.Setup;
 import io.intarsia.nightly.setup.SetupReport;
@@ -54,8 +56,9 @@ public final class NightlyCommand extends Subcommand {
   private final Argument<List<String>> vms =
       optionalParameters(
           "VM",
-          "Back up only these VMs, by name or UUID, with their settings and hooks. Retention, the other steps and the"
-              + " notifications are left out, and this does not count as a run of the job.");
+          "Back up only these VMs, by name or UUID, with their settings and hooks. Retention, the"
+              + " other steps and the notifications are left out, and this does not count as a run"
+              + " of the job.");
   private final Argument<Path> config =
       fileOption("--config", "Read the settings from FILE. Default: " + SETTINGS + ".");
   private final Argument<Path> envFile =
@@ -71,8 +74,8 @@ public final class NightlyCommand extends Subcommand {
   private final Argument<Boolean> test =
       flag(
           "--test",
-          "Check the settings, the store, libvirt and each destination, and send a test notification. Make no"
-              + " backup, and run no hook.");
+          "Check the settings, the store, libvirt and each destination, and send a test"
+              + " notification. Make no backup, and run no hook.");
   private final Argument<Integer> jobs =
       option(
           "--jobs",
@@ -82,17 +85,19 @@ public final class NightlyCommand extends Subcommand {
   private final Argument<Boolean> cleanup =
       flag(
           "--cleanup",
-          "If the last run was killed, end its backup jobs in libvirt, run its remaining post-commands and its"
-              + " after-job command, and send the notifications. The systemd service does this after every run.");
+          "If the last run was killed or lost power, end its backup jobs in libvirt, run its"
+              + " remaining post-commands and its after-job command, and send the notifications."
+              + " The systemd service does this after every run, and at boot.");
   private final Argument<Boolean> newStore =
       flag(
           "--new-store",
-          "Accept a new store in place of the one that this host has backed up to. Without this option, the job"
-              + " fails, because the store's disk may not be mounted.");
+          "Accept a new store in place of the one that this host has backed up to. Without this"
+              + " option, the job fails, because the store's disk may not be mounted.");
   private final Argument<Boolean> status =
       flag(
           "--status",
-          "Show the store, the timer, the last run and each VM's backups. If you name VMs, list their restore points.");
+          "Show the store, the timer, the last run and each VM's backups. If you name VMs, list"
+              + " their restore points.");
 
   private final Argument<Boolean> brief =
       flag(
@@ -101,24 +106,27 @@ public final class NightlyCommand extends Subcommand {
       options(
           "--set",
           "KEY=VALUE",
-          "Change a setting in the file, and create the store if it is new. Repeat a key for a list; an empty value"
-              + " removes it. Other keys are time, timer, encrypt, smtp-user and host-key. '--set -' reads a JSON"
-              + " object from standard input, which may also have smtp-password and recovery-key.");
+          "Change a setting in the file, and create the store if it is new. Repeat a key for a"
+              + " list; an empty value removes it. Other keys are time, timer, encrypt, smtp-user"
+              + " and host-key. '--set -' reads a JSON object from standard input, which may also"
+              + " have smtp-password and recovery-key.");
   private final StoreLocator locator = new StoreLocator(program);
 
   public NightlyCommand(Intarsia program) {
     super(
         program,
         "Run the nightly backup job for all VMs on this host.",
-        "Verifies part of the store, backs up every VM and removes its old backups. Depending on the settings, the"
-            + " job then pushes the backups to another store, boots some of them, runs gc, mirrors the store and sends"
-            + " notifications. A step that fails or stops making progress does not prevent the others. 'intarsia"
-            + " backups' shows the result.",
-        "If a setting is wrong, the VMs are still backed up, but nothing is removed. The exit status is 1 if a"
-            + " setting is wrong, a step failed, or a VM that has vanished or is skipped has no recent backup. It is"
-            + " 3 if any step found damage.",
-        "Each settings file is a job of its own. A job does not remove backups that another job would keep. A host that"
-            + " uses another job's store also keeps what the store's recorded policies keep; --dry-run shows how to replace them.",
+        "Verifies part of the store, backs up every VM and removes its old backups. Depending on"
+            + " the settings, the job then pushes the backups to another store, boots some of them,"
+            + " runs gc, mirrors the store and sends notifications. A step that fails or stops"
+            + " making progress does not prevent the others. 'intarsia backups' shows the result.",
+        "If a setting is wrong, the VMs are still backed up, but nothing is removed. The exit"
+            + " status is 1 if a setting is wrong, a step failed, or a VM that has vanished or is"
+            + " skipped has no recent backup. It is 3 if any step found damage, and otherwise 5 if"
+            + " a backup lacks a disk or file that exclude-disks does not name.",
+        "Each settings file is a job of its own. A job does not remove backups that another job"
+            + " would keep. A host that uses another job's store also keeps what the store's"
+            + " recorded policies keep; --dry-run shows how to replace them.",
         "The store is the first of --store, $INTARSIA_STORE, the setting 'store', the store in"
             + " /etc/intarsia/config.toml, and /var/lib/intarsia.");
     examples(
@@ -161,6 +169,12 @@ public final class NightlyCommand extends Subcommand {
       refuseIf(file != null && Files.notExists(file), file + ": no such file");
     }
     NightlySettings settings = settings();
+    if (!cleanup.get()
+        && !dryRun.get()
+        && !test.get()
+        && ForgottenMirror.resume(settings, this::draft, program::note)) {
+      settings = settings();
+    }
     if (cleanup.get() && settings.isOn(Key.RECOVER_FROM)) {
       return ExitStatus.DONE;
     }
@@ -188,8 +202,8 @@ public final class NightlyCommand extends Subcommand {
   private static void requireNoRecovery(NightlySettings settings) throws LibraryException {
     if (settings.isOn(Key.RECOVER_FROM)) {
       throw new LibraryException(
-          "the job is paused while this host recovers from a mirror; download the store, and then resume the job in"
-              + " Cockpit or remove the setting recover-from");
+          "the job is paused while this host recovers from a mirror; download the store, and then"
+              + " resume the job in Cockpit or remove the setting recover-from");
     }
   }
 
@@ -212,6 +226,7 @@ public final class NightlyCommand extends Subcommand {
                   }
                 })
             .run();
+    program.gaps().addAll(checks.gaps());
     printResult(checks::json, text -> checks.text(text, program.isQuiet()));
     return checks.hasFailed() ? ExitStatus.FAILED : ExitStatus.DONE;
   }
@@ -219,10 +234,13 @@ public final class NightlyCommand extends Subcommand {
   private int cleanUp(NightlySettings settings) throws IOException {
     try (JobLock lock = JobLock.tryLock(settings.store().location(), settings.environment())) {
       List<Vm> active = lock == null ? null : lock.leftovers();
-      if (lock != null && active != null) {
+      // A reboot deletes root's lock file.
+      boolean wasCutOff =
+          lock != null && active == null && new HostRuns(settings).unfinished() != null;
+      if (lock != null && (active != null || wasCutOff)) {
         LocalHost host = host(settings, lock);
         new NightlyJob(settings, host, output(), lock.wasPartial() ? List.of() : null)
-            .cleanUp(active, vm -> Leftovers.remove(host.virsh(), vm));
+            .cleanUp(active == null ? List.of() : active, vm -> Leftovers.remove(host.virsh(), vm));
         lock.markEnded();
       }
       return ExitStatus.DONE;
@@ -259,8 +277,8 @@ public final class NightlyCommand extends Subcommand {
       }
       if (lock.leftovers() != null) {
         program.note(
-            "the previous run was killed, and any pending post-command and after-job did not run; to finish a killed"
-                + " run, call 'intarsia nightly --cleanup' before the next one");
+            "the previous run was killed, and any pending post-command and after-job did not run;"
+                + " to finish a killed run, call 'intarsia nightly --cleanup' before the next one");
       }
       if (newStore.get()) {
         new HostState(settings).forgetStore();
@@ -303,7 +321,8 @@ public final class NightlyCommand extends Subcommand {
             || (selection() != null && !status.get())
             || !jobs.isAbsent()
             || (status.get() && !changes.get().isEmpty()),
-        "--status and --set cannot be used with each other, or with the arguments for running the job");
+        "--status and --set cannot be used with each other, or with the arguments for running the"
+            + " job");
     return status.get() ? printStatus() : set();
   }
 
@@ -322,16 +341,19 @@ public final class NightlyCommand extends Subcommand {
         !program.stores().options().isEmpty(),
         "--store and --key-file are not saved; use --set store=STORE and --set key-file=FILE");
     SetupRequest request = new SetupRequest(changes.get(), program.streams().in());
-    SettingsDraft draft =
-        new SettingsDraft(
-            config.orElse(SETTINGS),
-            variablesFile(),
-            program.streams().environment(),
-            program.stores().hostStore());
-    SetupReport report = new Setup(draft, request, each -> host(each, null), program::note).run();
+
+    SetupReport report = new Setup(draft(), request, each -> host(each, null), program::note).run();
     printReport(report.recoveryKey() == null, report::json, report::text);
     report.requireSuccess();
     return ExitStatus.DONE;
+  }
+
+  private SettingsDraft draft() throws IOException {
+    return new SettingsDraft(
+        config.orElse(SETTINGS),
+        variablesFile(),
+        program.streams().environment(),
+        program.stores().hostStore());
   }
 
   private @Nullable Path variablesFile() {
@@ -351,7 +373,7 @@ public final class NightlyCommand extends Subcommand {
     Streams own = program.streams();
     Streams ofJob =
         new Streams(own.in(), own.out(), own.err(), false, false, settings.environment());
-    return new LocalHost(settings, new Intarsia(ofJob, locator), lock);
+    return new LocalHost(settings, new Intarsia(ofJob, locator), lock, program.gaps().accepted());
   }
 
   /** Errors in writing the log must not stop the backups, and a print stream ignores them. */
@@ -382,6 +404,7 @@ public final class NightlyCommand extends Subcommand {
   }
 
   private int print(NightlyJob.Result result) throws IOException {
+    program.gaps().addAll(result.gaps());
     printIfJson(json -> NightlyRunReport.json(json, result.run()));
     if (program.hasJsonProgress() && result.status() != ExitStatus.DONE) {
       new ProgressJson(program.streams().err())

@@ -38,8 +38,8 @@ public final class RestoreCommand extends LibraryCommand {
   private final Argument<String> backup =
       parameter(
           "NAME[@V]",
-          "The name or UUID of the VM, or the name of the image that holds its backups. Each backup is a version of"
-              + " that image; add @V to choose one.");
+          "The name or UUID of the VM, or the name of the image that holds its backups. Each backup"
+              + " is a version of that image; add @V to choose one.");
 
   private final Argument<Path> copy =
       directoryOption(
@@ -49,12 +49,14 @@ public final class RestoreCommand extends LibraryCommand {
   private final Argument<Path> moveTo =
       directoryOption(
           "--move-to",
-          "Start the VM from live images, then move its disks to qcow2 files in DIR while it runs.");
+          "Start the VM from live images, then move its disks to qcow2 files in DIR while it"
+              + " runs.");
   private final Argument<Boolean> replace =
       flag(
           "--replace",
-          "Overwrite the disks of the existing VM, which must be shut off. The backup, the free space and the"
-              + " identity of each disk are checked first. If the command is interrupted, run it again.");
+          "Overwrite the disks of the existing VM, which must be shut off. The backup, the free"
+              + " space and the identity of each disk are checked first. If the command is"
+              + " interrupted, run it again.");
   private final Argument<List<String>> disk =
       options("--disk", "TARGET", "With --replace, write only this disk, such as vdb. Repeatable.");
   private final Argument<Boolean> noSafetyBackup =
@@ -66,16 +68,17 @@ public final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> noSpaceCheck =
       flag(
           "--no-space-check",
-          "With --replace, write even if the disks do not seem to fit, for example on a file system that"
-              + " compresses data.");
+          "With --replace, write even if the disks do not seem to fit, for example on a file system"
+              + " that compresses data.");
   private final Argument<Boolean> yes =
       flag("--yes", "With --replace, write to block devices and shared storage without asking.");
   private final Argument<String> name =
       option(
           "--name",
           "VM",
-          "The name of the restored VM. Default: the original name, or ORIGINAL-restored if the original VM still"
-              + " exists. With --replace, the name or UUID of the VM to overwrite, which must be the one that was backed up.");
+          "The name of the restored VM. Default: the original name, or ORIGINAL-restored if the"
+              + " original VM still exists. With --replace, the name or UUID of the VM to"
+              + " overwrite, which must be the one that was backed up.");
   private final Argument<List<String>> network =
       options(
           "--network",
@@ -91,12 +94,14 @@ public final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Let the VM use all host files, devices and programs listed in its definition. Use this only for backups"
-              + " that you trust, because a malicious definition can take over the host.");
+          "Let the VM use all host files, devices and programs listed in its definition. Use this"
+              + " only for backups that you trust, because a malicious definition can take over the"
+              + " host.");
   private final Argument<Boolean> originalGone =
       flag(
           "--original-gone",
-          "Connect the NICs even if the backup was made on another host. Use this only if the VM no longer runs there.");
+          "Connect the NICs even if the backup was made on another host. Use this only if the VM no"
+              + " longer runs there.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done, or why it would be refused, and change nothing.");
 
@@ -113,10 +118,11 @@ public final class RestoreCommand extends LibraryCommand {
     super(
         program,
         "Restore a libvirt VM from a backup and start it.",
-        "By default, the disks are not copied: the VM starts immediately from live images (copy-on-write clones in"
-            + " the store). If the original VM still exists, the restored VM gets a new name, a new UUID and new MAC"
-            + " addresses, and its NICs are disconnected. If the restored VM fails to start, it stays defined and the"
-            + " exit status is 1.");
+        "By default, the disks are not copied: the VM starts immediately from live images"
+            + " (copy-on-write clones in the store). If the original VM still exists, the restored"
+            + " VM gets a new name, a new UUID and new MAC addresses, and its NICs are"
+            + " disconnected. If the restored VM fails to start, it stays defined and the exit"
+            + " status is 1.");
     examples(
         "sudo intarsia restore web",
         "sudo intarsia restore web --move-to /var/lib/libvirt/images",
@@ -153,7 +159,8 @@ public final class RestoreCommand extends LibraryCommand {
         "--limit-rate requires --copy or --replace");
     refuseIf(
         replace.get() && !noSafetyBackup.get() && program.stores().mirror() != null,
-        "a mirror is read-only, so it cannot hold the safety backup of --replace; back up the VM to another store, and add --no-safety-backup");
+        "a mirror is read-only, so it cannot hold the safety backup of --replace; back up the VM to"
+            + " another store, and add --no-safety-backup");
     for (String word : network.get()) {
       String[] names = word.split("=", 2);
       refuseIf(
@@ -191,9 +198,9 @@ public final class RestoreCommand extends LibraryCommand {
     try {
       if (replace.get()) {
         Replace rollback = rollback(library, virsh);
-        preview =
-            RestorePreview.of(
-                rollback.plan(backup.get(), program.streams().environment()), rollback.options());
+        Replace.Plan plan = rollback.plan(backup.get(), program.streams().environment());
+        program.gaps().addAll(plan.gaps());
+        preview = RestorePreview.of(plan, rollback.options());
       } else {
         RestoreRequest request = request(library);
         preview = RestorePreview.of(restore(library, virsh).plan(request), request);
@@ -243,6 +250,7 @@ public final class RestoreCommand extends LibraryCommand {
   private int replace(LibraryServices library, Virsh virsh) throws IOException {
     Replace.Result result =
         rollback(library, virsh).run(backup.get(), program.streams().environment());
+    program.gaps().addAll(result.gaps());
     printResult(json -> RestoreReport.json(result, json), text -> RestoreReport.text(result, text));
     return ExitStatus.DONE;
   }
@@ -300,8 +308,9 @@ public final class RestoreCommand extends LibraryCommand {
       needed.add(KEY_COMMAND);
     } else if (LocalServices.of(library).isEncrypted()) {
       throw new LibraryException(
-          "the VM's NBD server cannot prompt for the store's key; use either --key-file with a regular file, or"
-              + " $INTARSIA_KEY_COMMAND. To restore without an NBD server, use --copy DIR");
+          "the VM's NBD server cannot prompt for the store's key; use either --key-file with a"
+              + " regular file, or $INTARSIA_KEY_COMMAND. To restore without an NBD server, use"
+              + " --copy DIR");
     }
     variables.keySet().retainAll(needed);
     variables.compute(DebugLog.VARIABLE, (_, _) -> DebugLog.path());
@@ -311,8 +320,9 @@ public final class RestoreCommand extends LibraryCommand {
           MirrorOpening.handOver(mirror, library.directory(), program.streams().environment()));
       if (!mirror.isDirectory() && !variables.getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
         program.note(
-            "if rclone logs in through your SSH agent, the VM's live images hang after you log out; in that case,"
-                + " set key_file for the remote, or stay logged in until --move-to has finished");
+            "if rclone logs in through your SSH agent, the VM's live images hang after you log out;"
+                + " in that case, set key_file for the remote, or stay logged in until --move-to"
+                + " has finished");
       }
     }
     return new RestoreRequest.Program(words, variables);

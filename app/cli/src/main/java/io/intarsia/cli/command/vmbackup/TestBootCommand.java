@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 
 public final class TestBootCommand extends VmCommand {
   private final Argument<ImageReference> image = imageParameter();
@@ -29,6 +30,12 @@ public final class TestBootCommand extends VmCommand {
           "--output",
           "Where to write console.log and screen.png. Default:"
               + " ~/.local/state/intarsia/test-boot/NAME@V.");
+
+  private final Argument<Boolean> passedBefore =
+      flag(
+          OptionSpec.builder("--passed-before")
+              .hidden(true)
+              .description("The guest is known to give a signal, so fail if it gives none."));
 
   public TestBootCommand(Intarsia program) {
     super(
@@ -56,7 +63,10 @@ public final class TestBootCommand extends VmCommand {
     }
     byte[] screenshot = Objects.requireNonNullElse(result.screenshot(), new byte[0]);
     BootOutput out = new BootOutput(result.consoleLog(), screenshot);
-    record(library, result.image(), result.outcome(), result.reason(), out);
+    boolean hasFallenSilent =
+        passedBefore.get() && result.outcome() == Outcome.UNKNOWN && result.hostFault() == null;
+    Outcome outcome = hasFallenSilent ? Outcome.FAILED : result.outcome();
+    record(library, result.image(), outcome, result.reason(), out);
     try {
       library.releases().record(result.image(), VersionStatus.of(result.summary()));
     } catch (IOException e) {
@@ -64,7 +74,7 @@ public final class TestBootCommand extends VmCommand {
           "cannot record this result, so 'intarsia show' will not print it: " + e.getMessage());
     }
     print(result, BootArtifacts.save(program, result, output.orNull()));
-    return switch (result.outcome()) {
+    return switch (outcome) {
       case PASSED -> ExitStatus.DONE;
       case FAILED -> ExitStatus.FAILED;
       case UNKNOWN -> ExitStatus.BOOT_UNKNOWN;
@@ -79,7 +89,9 @@ public final class TestBootCommand extends VmCommand {
       @Nullable BootOutput out) {
     Integer version = of.version();
     if (version != null && !Thread.currentThread().isInterrupted()) {
-      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, why, out)
+      String prefix =
+          passedBefore.get() && outcome != Outcome.PASSED ? BackupCheck.PASSED_BEFORE : "";
+      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, prefix + why, out)
           .recordIn(library.backups(), of.name(), program.progress());
     }
   }

@@ -107,7 +107,11 @@ class StoreFilesTest {
         .isEqualTo(
             isEncrypted
                 ? Set.of(StoreFile.LIVE_DIRECTORY)
-                : Set.of(StoreFile.KEYS, StoreFile.LAST_ROTATION, StoreFile.NOTIFY_SETTINGS));
+                : Set.of(
+                    StoreFile.KEYS,
+                    StoreFile.LAST_ROTATION,
+                    StoreFile.NOTIFY_SETTINGS,
+                    StoreFile.NOTIFY_MARKER));
   }
 
   @ParameterizedTest

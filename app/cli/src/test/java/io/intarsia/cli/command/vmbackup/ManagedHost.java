@@ -75,7 +75,7 @@ final class ManagedHost {
     set(List.of("recover-from=" + mirror));
     libvirt.openMirrors.closeMirrors();
     run("mirror", "--restore", mirror.toString());
-    set(List.of("recover-from="));
+    set(List.of("recover-from=", "mirror="));
     assertThat(file).content().isEqualToIgnoringNewLines(toml);
   }
 

@@ -6,12 +6,19 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.NightlyRun.State;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.error.LibraryException;
@@ -21,7 +28,9 @@ import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.NightlyJob.Result;
+import io.intarsia.nightly.Preflight;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.server.alert.HealthCheck;
 import io.intarsia.store.StoreBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +53,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("slow")
 class NightlyJobTest {
@@ -431,6 +443,99 @@ class NightlyJobTest {
       Run.good(home, "config", "accept.decrypted", "on");
       assertThat(runJob(toml).status()).isZero();
       assertThat(versions("db")).containsExactly(1);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aGapShowsEverywhereUntilItIsExcluded() throws Exception {
+    host.guests.remove(SimulatedHost.vm("web"));
+    String reason = "vdb is not backed up: it is shareable";
+    host.gaps.add(Gap.of(GapKind.BACKUP_DISK, "db", null, "vdb", reason));
+    String line = "exclude-disks = [\"vdb\"] under [vm.db] in " + home + "/nightly.toml";
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer server = recording(requests);
+    try (Library library = Libraries.open(store());
+        PageVisitor root = new PageVisitor(library, new Principal("root.test"))) {
+      String toml =
+          "keep-last = 1\nwebhook = 'http://127.0.0.1:%d/'\n"
+              .formatted(server.getAddress().getPort());
+      runJob(toml);
+      List<Alert> alerts = HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts();
+      Result result = runJob(toml);
+      assertThat(result.run().stateText()).isEqualTo("incomplete");
+      assertThat(result.gaps()).singleElement().matches(gap -> gap.acceptance().endsWith(line));
+      assertThat(versions("db")).as("retention continues").containsExactly(2);
+      assertThat(requests).hasSize(2).allMatch(each -> each.contains(reason));
+      assertThat(LocalServices.of(library).backups().list().getFirst().gaps())
+          .isEqualTo(result.gaps());
+      assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts())
+          .filteredOn(alert -> alert.kind() != Alert.Kind.DISK)
+          .singleElement()
+          .matches(alert -> alert.text().contains(line))
+          .matches(alert -> alerts.stream().anyMatch(first -> first.key().equals(alert.key())));
+
+      Run backups = Run.at(home, "--json", "backups");
+      assertThat(backups.status()).isEqualTo(5);
+      assertThat(backups.err()).contains(reason, line);
+      for (String json : List.of(backups.text(), root.page("/api/backups"))) {
+        JsonNode vm = JsonMapper.shared().readTree(json).get(0);
+        assertThat(vm.findValuesAsString("state")).containsOnly("incomplete");
+        assertThat(vm.at("/gaps/0/reason").asString()).isEqualTo(reason);
+      }
+      for (String page : List.of("/backups", "/backups/db", "/nightly/" + result.run().id())) {
+        assertThat(root.text(page)).contains("incomplete", reason);
+      }
+      NightlySettings settings = settings(toml.replace("webhook", "#"));
+      assertThat(new Preflight(settings, host.with(settings), _ -> {}).run().gaps())
+          .isEqualTo(result.gaps());
+
+      assertThat(runJob(toml + "[vm.db]\nexclude-disks = ['vdb']").run().stateText())
+          .isEqualTo("succeeded");
+      assertThat(requests).hasSize(2);
+      assertThat(Run.good(home, "backups").text()).contains(" good ");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void tellsTheBootTestWhichVmsHavePassedBefore() throws IOException {
+    runJob("");
+    try (LibraryServices library = LibraryServices.of(Libraries.open(store()))) {
+      var passed =
+          new BackupCheck(
+              BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.PASSED, "", null);
+      library.backups().record("db", passed);
+    }
+    List<String> strict = new CopyOnWriteArrayList<>();
+    host.interceptor =
+        words -> {
+          if (words.contains("--passed-before")) {
+            strict.add(words.get(1));
+          }
+        };
+    runJob("test-boot = '100%'\nverify = false");
+    runJob("test-boot = '100%'\nverify = false");
+    assertThat(strict).containsExactly("db@2", "db@3");
+  }
+
+  @Test
+  void reportsOnceARunThatAPowerFailureHasCutOff() throws IOException {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer server = recording(requests);
+    try {
+      String toml =
+          "store = '%s'\nwebhook = 'http://127.0.0.1:%d/'\n"
+              .formatted(store(), server.getAddress().getPort());
+      runJob(toml + "before-job = 'cp -r $D/.local $D/at-power-failure'");
+      FileTrees.delete(home.resolve(".local"));
+      Files.move(home.resolve("at-power-failure"), home.resolve(".local"));
+      for (int boot = 0; boot < 2; boot++) {
+        Run.good(home, "nightly", "--config", home + "/nightly.toml", "--cleanup");
+        assertThat(requests).singleElement().asString().contains("failed", "lost power");
+      }
     } finally {
       server.stop(0);
     }

@@ -118,6 +118,14 @@ class NightlyPreflightTest {
   }
 
   @Test
+  void predictsThatAPlainStoreRefusesAnEncryptedDisk() throws IOException {
+    host.encrypted.add(SimulatedHost.vm("db").uuid());
+    assertThat(test(false, "")).contains("failed   vm db", "accept.decrypted");
+    Run.good(home, "config", "accept.decrypted", "on");
+    test(true, "");
+  }
+
+  @Test
   void checksTheScratchDirectory() throws IOException {
     String toml = "[vm.db]\nscratch = '$D/fast'";
     assertThat(test(false, toml)).contains("fast: no such directory");

@@ -6,6 +6,8 @@ import io.intarsia.cli.Run;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsDraft;
+import io.intarsia.nightly.setup.ForgottenMirror;
 import io.intarsia.store.StoreBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +88,7 @@ class NightlyRecoveryTest {
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(set(home, Map.of("recover-from", "", "timer", true)).err()).contains("downloaded");
     json(set(home, Map.of("mirror", mirror, "store", home + "/store")));
+    json(set(home, Map.of("mirror", "")));
     assertThat(home.resolve("store")).doesNotExist();
 
     JsonNode download = status.at("/recovery/arguments");
@@ -96,8 +99,26 @@ class NightlyRecoveryTest {
 
     json(set(home, Map.of("recover-from", "")));
     assertThat(status().has("recovery")).isFalse();
+    assertThat(settings(home).destinations(Key.MIRROR)).containsExactly(mirror);
     assertOffsite(status());
     assertThat(status().findValuesAsString("version")).containsExactly("db@1");
+  }
+
+  @Test
+  void resumesTheMirrorOnceAfterTheSettingIsRemovedByHand() throws IOException {
+    String toml = Files.readString(config(home));
+    json(set(home, Map.of("recover-from", mirror, "recovery-key", key)));
+    Run.good(home, "--store", home + "/store", "init");
+    for (boolean isFirst : List.of(true, false)) {
+      Files.writeString(config(home), toml);
+      NightlySettings settings = settings(home);
+      ForgottenMirror.resume(
+          settings,
+          () -> new SettingsDraft(config(home), null, settings.environment(), null),
+          _ -> {});
+      assertThat(settings(home).destinations(Key.MIRROR))
+          .isEqualTo(isFirst ? List.of(mirror) : List.of());
+    }
   }
 
   @Test

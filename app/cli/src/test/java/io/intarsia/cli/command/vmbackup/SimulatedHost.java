@@ -4,12 +4,14 @@ import io.intarsia.backup.DroppedRanges;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.policy.BackupTask;
+import io.intarsia.backup.take.BackupForecast;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.catalog.Gap;
 import io.intarsia.cli.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.command.ExitStatus;
@@ -53,6 +55,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +65,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -83,6 +87,9 @@ public final class SimulatedHost implements VmHost {
 
   /** The UUIDs of the guests whose disk QEMU decrypts. */
   public final List<String> encrypted = new CopyOnWriteArrayList<>();
+
+  /** The gaps of every guest's backup, unless their names are excluded. */
+  public final List<Gap> gaps = new CopyOnWriteArrayList<>();
 
   /** The output of the latest job. */
   public final List<String> log = new CopyOnWriteArrayList<>();
@@ -143,7 +150,15 @@ public final class SimulatedHost implements VmHost {
 
       @Override
       public List<String> diskTargets(Vm vm) {
-        return List.of("vda");
+        return Stream.concat(Stream.of("vda"), gaps.stream().map(Gap::name)).toList();
+      }
+
+      @Override
+      public BackupForecast forecast(Vm vm, List<String> excluded) {
+        return new BackupForecast(
+            gapsWithout(excluded),
+            encrypted.contains(vm.uuid()) ? List.of("vda") : List.of(),
+            true);
       }
 
       @Override
@@ -210,6 +225,10 @@ public final class SimulatedHost implements VmHost {
         };
       }
     };
+  }
+
+  private List<Gap> gapsWithout(Collection<String> excluded) {
+    return gaps.stream().filter(gap -> !excluded.contains(gap.name())).toList();
   }
 
   /** Gives some tasks to one worker, and returns its messages. */
@@ -333,6 +352,7 @@ public final class SimulatedHost implements VmHost {
     if (encrypted.contains(vm.uuid())) {
       DecryptedCopies.requireAccepted("the disk vda", library.backups());
     }
+    gapsWithout(request.excluded()).forEach(request.gaps());
     var consistency =
         guest.isRunning() ? BackupDescription.Consistency.CRASH : BackupDescription.Consistency.OFF;
     StoredMachine machine =

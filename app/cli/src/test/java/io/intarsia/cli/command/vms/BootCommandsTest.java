@@ -146,7 +146,7 @@ class BootCommandsTest {
         "new",
         diskThatPrints(
             "Fatal glibc error: CPU does not support x86-64-v3\nKernel panic - not syncing\n"));
-    Run run = Run.at(home, "test-boot", "new");
+    Run run = Run.at(home, "test-boot", "new", "--passed-before");
     assertThat(run.status()).as(run.text()).isEqualTo(5);
     assertThat(run.text()).contains("newer processor");
   }
@@ -157,6 +157,11 @@ class BootCommandsTest {
     Run run = Run.at(home, "test-boot", "silent", "--timeout", "1");
     assertThat(run.status()).as(run.err()).isEqualTo(5);
     assertThat(run.text()).contains("silent@1: unknown");
+    // On an overloaded host, the result stays unknown.
+    Run known = Run.at(home, "test-boot", "silent", "--timeout", "1", "--passed-before");
+    assertThat(known.status())
+        .as(known.text())
+        .isEqualTo(known.text().contains("overloaded") ? 5 : 1);
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.error.LibraryException;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The host files that a VM boots from: firmware, its variables, and a kernel. */
 final class BootFiles {
@@ -13,11 +12,18 @@ final class BootFiles {
 
   private BootFiles() {}
 
-  static void rewrite(Xml domain, @Nullable Path variables, HostAccess access)
+  static void rewrite(Xml domain, Definition.Storage storage, HostAccess access)
       throws LibraryException {
+    Path variables = storage.variables();
     for (String path : READ_ONLY_PATHS) {
       for (Xml file : domain.all(path)) {
-        require(file.name(), file.content(), access);
+        Path restored = storage.bootFiles().get(file.name());
+        if (restored == null) {
+          require(file.name(), file.content(), access);
+        } else {
+          file.setText(restored.toString());
+          access.note("the " + file.name() + " was restored to " + restored);
+        }
       }
     }
     for (Xml entry : domain.all("sysinfo/entry")) {
@@ -71,8 +77,8 @@ final class BootFiles {
             + " "
             + file
             + (HostAccess.isMissing(file)
-                ? ", which is missing on this host; install the file, or edit the VM's XML and pass it with"
-                    + " --definition"
+                ? ", which is missing on this host; install the file, or edit the VM's XML and pass"
+                    + " it with --definition"
                 : ", which is not world-readable; use --trust to allow access to it"));
   }
 }

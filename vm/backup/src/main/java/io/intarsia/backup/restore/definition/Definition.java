@@ -26,9 +26,13 @@ public record Definition(
    * @param disks by the targets of the stored disks
    * @param variables the file for the UEFI variables; null for a VM without any
    * @param media the images of CD-ROM drives, by their targets
+   * @param bootFiles the kernel and the files that accompany it, by their elements
    */
   public record Storage(
-      Map<String, DiskSource> disks, @Nullable Path variables, Map<String, Path> media) {}
+      Map<String, DiskSource> disks,
+      @Nullable Path variables,
+      Map<String, Path> media,
+      Map<String, Path> bootFiles) {}
 
   /**
    * Rewrites a stored definition.
@@ -43,7 +47,7 @@ public record Definition(
     HostAccess access = new HostAccess(identity.besideOriginal(), trusted);
     checkNamespaces(domain, access);
     identity.writeInto(domain);
-    BootFiles.rewrite(domain, storage.variables(), access);
+    BootFiles.rewrite(domain, storage, access);
     Disks.rewrite(domain, storage, access);
     List<String> down = Nics.rewrite(domain, host, access);
     Devices.rewrite(domain, host, access);

@@ -51,6 +51,7 @@ class DefinitionTest {
         new Definition.Storage(
             Map.of("sda", new DiskSource.File(Path.of("/new/web.qcow2"))),
             stored.contains("<nvram") ? Path.of("/new/web.fd") : null,
+            Map.of(),
             Map.of());
     Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null);
     return Definition.of(stored, identity, storage, host, trusted);
@@ -154,7 +155,8 @@ class DefinitionTest {
       strings = {
         "<serial type='file'><source path='/dev/null'/></serial>",
         "<console type='pty'><log file='/dev/null'/></console>",
-        "<channel type='unix'><source mode='bind' path='/dev/null'/><target type='virtio'/></channel>",
+        "<channel type='unix'><source mode='bind' path='/dev/null'/><target"
+            + " type='virtio'/></channel>",
         "<parallel type='tcp'><source host='/dev/null' service='7'/></parallel>",
         "<graphics type='vnc' socket='/dev/null'><listen socket='/dev/null'/></graphics>",
         "<disk type='block' device='disk'><source dev='/dev/null'/><target dev='vdb'/></disk>",
