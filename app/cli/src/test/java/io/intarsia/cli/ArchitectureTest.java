@@ -2,8 +2,8 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.library.LocalServices;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -276,7 +276,7 @@ class ArchitectureTest {
         .containsExactlyInAnyOrder("LibraryServices.of", "LocalServices.of");
     assertThat(Class.forName(ROOT + "library.LocalLibrary").getInterfaces())
         .as("only a cast could reach another interface")
-        .containsExactly(LocalServices.class);
+        .allMatch(part -> !Modifier.isPublic(part.getModifiers()));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.intarsia.cluster;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.database.Changes;
 import io.intarsia.cluster.database.CheckedDatabase;
@@ -51,6 +52,7 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
   /** Of the space that other files leave. The rest is for VMs' writes until the cache shrinks. */
   private static final double CACHE_SHARE = 0.8;
 
+  private final DiskServers diskServers = new DiskServers();
   private final ClusterSettings settings;
   private final @Nullable Consumer<String> warnings;
   private final Database database;
@@ -83,8 +85,8 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
     this.settings = settings;
     this.warnings = warnings;
 
-    this.database = settings.openDatabase(log);
-    this.bucket = settings.openBucket(log);
+    this.database = settings.openDatabase(diskServers, log);
+    this.bucket = settings.openBucket(diskServers, log);
     this.coordination =
         new ClusterCoordination(database, this::deleteUnused, this::tryCatchUp, this::timeline);
     DatabaseCheck check =
@@ -162,6 +164,11 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
   public Parts parts() {
     return new Parts(
         database, values, rows, changes, recoveryLog, recovery, bucket, cache, downloads);
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return diskServers;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.intarsia.cluster;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.bytes.text.WrittenText;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.database.Database;
 import io.intarsia.cluster.database.DriverOptions;
 import io.intarsia.cluster.object.Bucket;
@@ -183,7 +184,7 @@ public record ClusterSettings(
   }
 
   /** Connects on first use. */
-  public Bucket openBucket(Consumer<String> warnings) {
+  public Bucket openBucket(DiskServers servers, Consumer<String> warnings) {
     return new Bucket(
         new Bucket.Address(endpoint, pathStyle, region, bucket, prefix),
         credentials(
@@ -194,11 +195,11 @@ public record ClusterSettings(
                     && !now.accessKey.isBlank()
                     && !now.secretKey.isBlank(),
             warnings),
-        new Outages.Policy(timeout, servesVms, warnings));
+        new Outages.Policy(timeout, servesVms, servers, warnings));
   }
 
   /** Connects on first use. */
-  public Database openDatabase(Consumer<String> warnings) {
+  public Database openDatabase(DiskServers servers, Consumer<String> warnings) {
     return Database.of(
         database,
         credentials(
@@ -206,7 +207,7 @@ public record ClusterSettings(
             now -> new Database.Login(now.user, now.password),
             now -> now.database.equals(database),
             warnings),
-        new Outages.Policy(timeout, servesVms, warnings));
+        new Outages.Policy(timeout, servesVms, servers, warnings));
   }
 
   /** The file may have come to name another server, whose credentials this one must not get. */

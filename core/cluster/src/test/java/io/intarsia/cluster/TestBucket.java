@@ -2,6 +2,7 @@ package io.intarsia.cluster;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.cluster.outage.Credentials;
 import io.intarsia.cluster.outage.Outages;
@@ -91,7 +92,7 @@ public final class TestBucket implements AutoCloseable {
     return new Bucket(
         new Bucket.Address(address(), true, "us-east-1", "images", ""),
         new Credentials<>(key, () -> key, () -> {}),
-        new Outages.Policy(Duration.ofSeconds(20), false, _ -> {}));
+        new Outages.Policy(Duration.ofSeconds(20), false, new DiskServers(), _ -> {}));
   }
 
   /** Fails all further requests with an error that is not retried. */

@@ -1,5 +1,6 @@
 package io.intarsia.library;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.coverage.Coverage;
@@ -67,6 +68,11 @@ public interface LibraryServices extends Library {
   ReleaseService releases();
 
   SpaceService space();
+
+  /** An NBD server or mount registers here, so that reads wait out the store's outages. */
+  default DiskServers diskServers() {
+    return new DiskServers();
+  }
 
   /** Whether the store is itself a mirror, so that reading means downloading. */
   default boolean isMirror() {

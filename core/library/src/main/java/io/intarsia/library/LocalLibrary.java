@@ -1,5 +1,6 @@
 package io.intarsia.library;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.StoredCoverage;
@@ -117,6 +118,11 @@ final class LocalLibrary
   @Override
   public int chunkSize() throws IOException {
     return Store.header(workspaces.location()).chunkSize();
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return workspaces.location().diskServers();
   }
 
   @Override

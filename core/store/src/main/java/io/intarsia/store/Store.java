@@ -330,7 +330,7 @@ public final class Store implements AutoCloseable {
 
   /** Returns a reader that uses a shared frame cache. */
   public ChunkReader reader(FrameCache cache) {
-    return reader.with(cache, cachedFrames);
+    return reader.with(cache, cachedFrames, location.diskServers());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.intarsia.store;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.insert.Workers;
 import io.intarsia.store.session.Coordination;
@@ -158,6 +159,11 @@ public non-sealed interface StoreBackend extends StoreLocation {
   /** This host's cache of a remote store; null if there is none. */
   default @Nullable HostCache cache() {
     return null;
+  }
+
+  /** Those that depend on this backend. One that never waits out an outage need not keep them. */
+  default DiskServers diskServers() {
+    return new DiskServers();
   }
 
   /** The executors for background work. */

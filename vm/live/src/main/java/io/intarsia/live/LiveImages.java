@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
@@ -159,6 +160,10 @@ public final class LiveImages implements LiveService {
         records().create(name, base, disk, size, overlay);
       }
     });
+  }
+
+  public DiskServers diskServers() {
+    return library.diskServers();
   }
 
   /** Writes the records of new live images on this host, and returns the first id. */

@@ -122,7 +122,13 @@ final class OpenImage {
           stored == null || live.home() == null || live.home().isLocal()
               ? null
               : new FlushJournal(
-                  stored, live, disk, library.liveRecords().storeKeys(), journaled, journals);
+                  stored,
+                  live,
+                  disk,
+                  library.liveRecords().storeKeys(),
+                  journaled,
+                  journals,
+                  library.diskServers());
 
       OpenImage opened = new OpenImage(library, live, lock, use, disk, journal, socket);
       opened.setTemporary(directory.isTemporary(live));

@@ -3,6 +3,7 @@ package io.intarsia.nbd;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.linux.ThreadPriority;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.Boots;
@@ -41,6 +42,11 @@ public final class BootedExports implements Exports, AutoCloseable {
     this.exports = exports;
     this.boots = boots;
     this.live = live;
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return exports.diskServers();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.DiskServers;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,11 @@ public interface Exports {
   /** The default suits a private socket for one program. */
   default Admission admission() {
     return Admission.ALL;
+  }
+
+  /** Where the server registers. The default suits disks that are not read from a store. */
+  default DiskServers diskServers() {
+    return new DiskServers();
   }
 
   /** Whether all exports are read-only. */

@@ -2,6 +2,7 @@ package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
@@ -76,6 +77,11 @@ public final class LibraryExports implements Exports {
   @Override
   public Admission admission() {
     return admission;
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return library.diskServers();
   }
 
   @Override

@@ -25,6 +25,7 @@ public final class NbdServer implements AutoCloseable {
   private final @Nullable TlsIdentity identity;
   private final Consumer<String> log;
   private final OpenExports exports;
+  private final DiskServers servers;
   private final Limits limits;
   private final Buffers buffers;
   private final Semaphore clientSlots;
@@ -33,14 +34,16 @@ public final class NbdServer implements AutoCloseable {
 
   private NbdServer(
       ServerSocketChannel listener,
-      OpenExports exports,
+      Exports exports,
+      @Nullable ClientRecords records,
       @Nullable TlsIdentity identity,
       Consumer<String> log,
       Limits limits) {
     this.listener = listener;
     this.identity = identity;
     this.log = log;
-    this.exports = exports;
+    this.exports = new OpenExports(exports, records, log);
+    this.servers = exports.diskServers();
     this.limits = limits;
     this.buffers = new Buffers(limits.buffers());
     this.clientSlots = new Semaphore(limits.clients());
@@ -68,9 +71,7 @@ public final class NbdServer implements AutoCloseable {
       ClientRecords records,
       @Nullable TlsIdentity identity,
       Consumer<String> log) {
-    return new NbdServer(
-            listener, new OpenExports(exports, records, log), identity, log, Limits.DEFAULT)
-        .startThreads();
+    return new NbdServer(listener, exports, records, identity, log, Limits.DEFAULT).startThreads();
   }
 
   static NbdServer start(
@@ -79,12 +80,11 @@ public final class NbdServer implements AutoCloseable {
       @Nullable TlsIdentity identity,
       Consumer<String> log,
       Limits limits) {
-    return new NbdServer(listener, new OpenExports(exports, null, log), identity, log, limits)
-        .startThreads();
+    return new NbdServer(listener, exports, null, identity, log, limits).startThreads();
   }
 
   private NbdServer startThreads() {
-    DiskServers.started(this);
+    servers.started(this);
     Thread.ofVirtual().name("nbd-accept").start(this::accept);
     Thread.ofVirtual().name("nbd-time").start(this::watch);
     return this;
@@ -181,9 +181,9 @@ public final class NbdServer implements AutoCloseable {
     // A request that still waits for the store gets no reply, so its client repeats it after
     // reconnecting.
     connections.keySet().forEach(each -> each.finish(System.nanoTime()));
-    DiskServers.stopping(this);
+    servers.stopping(this);
     join(connections.values());
-    DiskServers.stopped(this);
+    servers.stopped(this);
   }
 
   private static void join(Collection<Thread> threads) {

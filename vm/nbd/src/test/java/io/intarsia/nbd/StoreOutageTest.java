@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.Retrying;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
@@ -24,7 +25,8 @@ class StoreOutageTest implements Exports {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final int BUFFERS = 4;
 
-  private final Retrying store = new Retrying("", Duration.ofMillis(50), _ -> {});
+  private final DiskServers servers = new DiskServers();
+  private final Retrying store = new Retrying("", Duration.ofMillis(50), servers, _ -> {});
   private final Semaphore waiting = new Semaphore(0);
 
   private void awaitStore() throws IOException {
@@ -37,6 +39,11 @@ class StoreOutageTest implements Exports {
             },
             _ -> Retrying.Reaction.WARN_AND_WAIT,
             e -> e);
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return servers;
   }
 
   @Override

@@ -4,35 +4,34 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The NBD servers and mounts of this process. While one runs, a guest may depend on any read, in
- * any thread. When the last one stops, no read is worth waiting for.
+ * The NBD servers and mounts that serve the disks of one opened store. While one runs, a guest may
+ * depend on any read of that store, in any thread. When the last one stops, no read is worth
+ * waiting for. Thread-safe.
  */
 public final class DiskServers {
-  private static final Set<Object> RUNNING = ConcurrentHashMap.newKeySet();
-  private static final Set<Object> STOPPING = ConcurrentHashMap.newKeySet();
+  private final Set<Object> running = ConcurrentHashMap.newKeySet();
+  private final Set<Object> stopping = ConcurrentHashMap.newKeySet();
 
-  private DiskServers() {}
-
-  public static void started(Object server) {
-    RUNNING.add(server);
+  public void started(Object server) {
+    running.add(server);
   }
 
   /** Lets waiting reads fail. Disconnect the clients first, so that they see no error. */
-  public static void stopping(Object server) {
-    STOPPING.add(server);
-    RUNNING.remove(server);
+  public void stopping(Object server) {
+    stopping.add(server);
+    running.remove(server);
   }
 
   /** Lets the work that follows, such as a commit, wait for an outage again. */
-  public static void stopped(Object server) {
-    STOPPING.remove(server);
+  public void stopped(Object server) {
+    stopping.remove(server);
   }
 
-  public static boolean areRunning() {
-    return !RUNNING.isEmpty();
+  public boolean areRunning() {
+    return !running.isEmpty();
   }
 
-  static boolean areStopping() {
-    return RUNNING.isEmpty() && !STOPPING.isEmpty();
+  boolean areStopping() {
+    return running.isEmpty() && !stopping.isEmpty();
   }
 }

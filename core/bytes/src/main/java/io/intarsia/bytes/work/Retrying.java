@@ -29,6 +29,7 @@ public final class Retrying {
 
   private final String recovery;
   private final Duration maxPause;
+  private final DiskServers servers;
   private final Consumer<String> warnings;
 
   /** The requests that have reported the outage and still wait. */
@@ -47,9 +48,11 @@ public final class Retrying {
   }
 
   /** Takes the message that announces the end of an outage. */
-  public Retrying(String recovery, Duration maxPause, Consumer<String> warnings) {
+  public Retrying(
+      String recovery, Duration maxPause, DiskServers servers, Consumer<String> warnings) {
     this.recovery = recovery;
     this.maxPause = maxPause;
+    this.servers = servers;
     this.warnings = warnings;
   }
 
@@ -72,7 +75,7 @@ public final class Retrying {
   /** One request with all its attempts. Other threads may only {@link #report}. */
   public final class Request {
     private final Supplier<Duration> timeout;
-    private final boolean beganWhileServing = DiskServers.areRunning();
+    private final boolean beganWhileServing = servers.areRunning();
     private long startNanos = System.nanoTime();
     private boolean hasEnded;
 
@@ -143,8 +146,7 @@ public final class Retrying {
 
     /** Whether an outage is delaying the shutdown of the {@link DiskServers}. */
     public boolean isAbandoned() {
-      return isReported
-          && (beganWhileServing ? !DiskServers.areRunning() : DiskServers.areStopping());
+      return isReported && (beganWhileServing ? !servers.areRunning() : servers.areStopping());
     }
 
     /** Excludes time that was spent on a transfer from the timeout. */

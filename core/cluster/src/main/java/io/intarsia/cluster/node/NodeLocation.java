@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.store.HostCache;
@@ -40,6 +41,11 @@ record NodeLocation(
   @Override
   public void upgrade() throws IOException {
     reachability.ifUp(cluster.parts().values()::upgrade);
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return cluster.diskServers();
   }
 
   @Override

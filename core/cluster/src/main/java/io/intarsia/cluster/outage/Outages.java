@@ -33,9 +33,14 @@ public final class Outages implements AutoCloseable {
    * @param quiet how long an outage lasts before it is reported
    */
   public record Policy(
-      Duration timeout, boolean servesVms, Duration quiet, Consumer<String> warnings) {
-    public Policy(Duration timeout, boolean servesVms, Consumer<String> warnings) {
-      this(timeout, servesVms, QUIET, warnings);
+      Duration timeout,
+      boolean servesVms,
+      DiskServers servers,
+      Duration quiet,
+      Consumer<String> warnings) {
+    public Policy(
+        Duration timeout, boolean servesVms, DiskServers servers, Consumer<String> warnings) {
+      this(timeout, servesVms, servers, QUIET, warnings);
     }
   }
 
@@ -51,7 +56,8 @@ public final class Outages implements AutoCloseable {
   public Outages(String service, Duration maxPause, Policy policy) {
     this.service = service;
     this.policy = policy;
-    this.retrying = new Retrying(service + " is responding again", maxPause, policy.warnings);
+    this.retrying =
+        new Retrying(service + " is responding again", maxPause, policy.servers, policy.warnings);
   }
 
   private static ScheduledThreadPoolExecutor timer() {
@@ -79,7 +85,7 @@ public final class Outages implements AutoCloseable {
    */
   public <T> T read(Duration work, Attempt<T> attempt) throws IOException {
     boolean mayBeForVm = policy.servesVms && LOCKS_HELD.get() == 0;
-    return run(work, () -> mayBeForVm && DiskServers.areRunning(), attempt);
+    return run(work, () -> mayBeForVm && policy.servers.areRunning(), attempt);
   }
 
   /** Runs any other request. */

@@ -3,6 +3,7 @@ package io.intarsia.cluster.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.TestDatabase;
@@ -67,7 +68,8 @@ class DatabaseTest {
       }
       Statements.update(
           admin,
-          "create user certified; create user anna password 'word'; create user bert password 'new'; create table intarsia_rows as select generate_series(1, 2) id");
+          "create user certified; create user anna password 'word'; create user bert password"
+              + " 'new'; create table intarsia_rows as select generate_series(1, 2) id");
     }
   }
 
@@ -87,7 +89,9 @@ class DatabaseTest {
   private ClusterSettings settings(String address, Map<String, String> environment)
       throws IOException {
     String text =
-        "s3 = {bucket = 'b', access-key = 'a', secret-key = 's'}\nlocal.timeout = 3\ndatabase.url = '"
+        "s3 = {bucket = 'b', access-key = 'a', secret-key = 's'}\n"
+            + "local.timeout = 3\n"
+            + "database.url = '"
             + address
             + "'";
     return ClusterSettings.read(
@@ -210,7 +214,8 @@ class DatabaseTest {
   @Test
   void readsThePasswordAgainAfterARefusal() throws IOException {
     try (Database database =
-        settings(url + "?user=bert&password=old", Map.of()).openDatabase(warnings::add)) {
+        settings(url + "?user=bert&password=old", Map.of())
+            .openDatabase(new DiskServers(), warnings::add)) {
       settings(url + "?user=bert&password=new", Map.of());
       assertThat(database.query("select current_user", row -> row.getString(1)))
           .containsExactly("bert");
@@ -222,8 +227,10 @@ class DatabaseTest {
   @Test
   void timeoutsEndWithTheirTransaction() throws IOException {
     String show =
-        "select current_setting('idle_in_transaction_session_timeout') || ' ' || current_setting('lock_timeout')";
-    try (Database database = settings(url, environment("")).openDatabase(warnings::add)) {
+        "select current_setting('idle_in_transaction_session_timeout') || ' ' ||"
+            + " current_setting('lock_timeout')";
+    try (Database database =
+        settings(url, environment("")).openDatabase(new DiskServers(), warnings::add)) {
       assertThat(database.<String>call(connection -> text(connection, show)))
           .isEqualTo("20s 250ms");
       assertThat(database.query(show, row -> row.getString(1))).containsExactly("0 0");
@@ -257,7 +264,8 @@ class DatabaseTest {
   void doesNotBlameTheDatabaseForASlowCheck() throws IOException {
     Database.Login login = new Database.Login("intarsia", "");
     Outages.Policy policy =
-        new Outages.Policy(Duration.ofSeconds(3), false, Duration.ZERO, warnings::add);
+        new Outages.Policy(
+            Duration.ofSeconds(3), false, new DiskServers(), Duration.ZERO, warnings::add);
     try (Database database =
         Database.of(url, new Credentials<>(login, () -> login, () -> {}), policy)) {
       database.await(() -> Waits.await("the bucket", () -> Thread.sleep(100)));

@@ -2,6 +2,7 @@ package io.intarsia.cluster.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.outage.Credentials;
 import io.intarsia.cluster.outage.Outages;
 import java.time.Duration;
@@ -15,7 +16,7 @@ class RenewalTest {
   void endsWhenTheDatabaseIsClosed() throws InterruptedException {
     Database.Login login = new Database.Login("intarsia", "");
     Outages.Policy policy =
-        new Outages.Policy(Duration.ofSeconds(3), false, Duration.ZERO, _ -> {});
+        new Outages.Policy(Duration.ofSeconds(3), false, new DiskServers(), Duration.ZERO, _ -> {});
     Thread thread;
     try (Database database =
         Database.of(

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The requests that follow scripted answers of an S3 service. */
 @Timeout(120)
 class S3ProtocolTest {
+  private final DiskServers servers = new DiskServers();
   private static final String CREATED =
       "200 <InitiateMultipartUploadResult><UploadId>u</UploadId></InitiateMultipartUploadResult>";
   private static final String COMPLETED =
@@ -55,13 +56,11 @@ class S3ProtocolTest {
     bucket =
         ClusterSettings.read(configure("access-key = 'old'"), Map.of(), warnings::add)
             .forVms()
-            .openBucket(warnings::add);
+            .openBucket(servers, warnings::add);
   }
 
   @AfterEach
   void stop() {
-    DiskServers.stopping(this);
-    DiskServers.stopped(this);
     bucket.close();
     server.stop(0);
   }
@@ -152,7 +151,7 @@ class S3ProtocolTest {
     assertThatThrownBy(() -> bucket.read("object", 0, 1))
         .isInstanceOf(ClusterException.class)
         .hasMessageNotContaining("not responding");
-    DiskServers.started(this);
+    servers.started(this);
     assertThat(bucket.read("object", 0, 1)).containsExactly('x');
     assertThat(String.join("\n", warnings)).containsSubsequence("24 hours", "responding again");
   }

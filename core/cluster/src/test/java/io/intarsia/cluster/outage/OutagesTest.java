@@ -14,7 +14,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class OutagesTest {
+  private final DiskServers servers = new DiskServers();
   private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
   private final AtomicInteger attempts = new AtomicInteger();
 
@@ -29,7 +29,7 @@ class OutagesTest {
     return new Outages(
         "the bucket",
         Duration.ofMillis(2),
-        new Outages.Policy(Duration.ZERO, servesVms, Duration.ofHours(1), messages::add));
+        new Outages.Policy(Duration.ZERO, servesVms, servers, Duration.ofHours(1), messages::add));
   }
 
   private Outages.Attempt<Integer> failing(int times, boolean isRefusal) {
@@ -44,19 +44,14 @@ class OutagesTest {
     };
   }
 
-  @AfterEach
-  void stopServing() {
-    DiskServers.stopping(this);
-    DiskServers.stopped(this);
-  }
-
   @Test
   void reportsAStalledRequestAndItsEnd() throws IOException {
     Outages outages =
         new Outages(
             "the database",
             Duration.ZERO,
-            new Outages.Policy(Duration.ofSeconds(1), false, Duration.ofMillis(10), messages::add));
+            new Outages.Policy(
+                Duration.ofSeconds(1), false, servers, Duration.ofMillis(10), messages::add));
     outages.run(
         Duration.ZERO,
         _ ->
@@ -70,8 +65,9 @@ class OutagesTest {
   @ValueSource(booleans = {false, true})
   void onlyReadsOfServedDisksOutlastTheTimeout(boolean isRefusal) throws IOException {
     Outages outages = outages(true);
+    new DiskServers().started(this); // those of another store
     assertGivesUp(() -> outages.read(Duration.ZERO, failing(5, isRefusal)));
-    DiskServers.started(this);
+    servers.started(this);
     assertThat(outages.read(Duration.ZERO, failing(5, isRefusal))).isEqualTo(6);
     assertGivesUp(() -> outages.run(Duration.ZERO, failing(5, isRefusal)));
     assertGivesUp(() -> outages(false).read(Duration.ZERO, failing(5, isRefusal)));
@@ -91,7 +87,7 @@ class OutagesTest {
 
   @Test
   void announcesNoRecoveryWhileARequestStillWaits() throws Exception {
-    DiskServers.started(this);
+    servers.started(this);
     Outages outages = outages(true);
     FutureTask<Integer> waiting =
         new FutureTask<>(() -> outages.read(Duration.ZERO, failing(Integer.MAX_VALUE, true)));

@@ -1,6 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Reserve;
@@ -46,6 +47,7 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final MirrorClient client;
+  private final DiskServers diskServers;
   private final MetadataFiles metadata;
   private final CheckpointRecords records;
   private final String id;
@@ -67,8 +69,9 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
       throws IOException {
     MirrorClient client = null;
     try {
-      client = new MirrorClient(source, new MirrorRetries(patience, warnings));
-      MirrorLocation location = new MirrorLocation(client, state, warnings);
+      DiskServers servers = new DiskServers();
+      client = new MirrorClient(source, new MirrorRetries(patience, servers, warnings));
+      MirrorLocation location = new MirrorLocation(client, servers, state, warnings);
       if (!location.isComplete()) {
         warnings.accept(
             "the mirror %s is incomplete, so it may lack the newest versions: its first upload has not finished, or it has lost files"
@@ -94,9 +97,11 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
     }
   }
 
-  private MirrorLocation(MirrorClient client, StateDirectory state, Consumer<String> warnings)
+  private MirrorLocation(
+      MirrorClient client, DiskServers diskServers, StateDirectory state, Consumer<String> warnings)
       throws IOException {
     this.client = client;
+    this.diskServers = diskServers;
     this.metadata = new MetadataFiles(client);
     metadata.prefetch("", file -> !file.contains("/"));
     client.schedule(new FutureTask<>(() -> client.listing().below(StoreFile.SEGMENT.folder())));
@@ -186,6 +191,11 @@ public final class MirrorLocation implements StoreBackend, AutoCloseable {
       throw new DamagedException(
           MirrorListing.LAST_RECORD, "the mirror is incomplete, and may lack the newest versions");
     }
+  }
+
+  @Override
+  public DiskServers diskServers() {
+    return diskServers;
   }
 
   @Override

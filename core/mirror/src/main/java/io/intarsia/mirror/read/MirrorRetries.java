@@ -1,5 +1,6 @@
 package io.intarsia.mirror.read;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.RetryPolicy.Attempt;
 import io.intarsia.bytes.work.Retrying;
 import io.intarsia.bytes.work.Retrying.Reaction;
@@ -19,9 +20,9 @@ final class MirrorRetries {
   private final Patience patience;
   private final Retrying retrying;
 
-  MirrorRetries(Patience patience, Consumer<String> warnings) {
+  MirrorRetries(Patience patience, DiskServers servers, Consumer<String> warnings) {
     this.patience = patience;
-    this.retrying = new Retrying("the mirror can be read again", MAX_PAUSE, warnings);
+    this.retrying = new Retrying("the mirror can be read again", MAX_PAUSE, servers, warnings);
   }
 
   /** Retries the first request, unless its failure shows that the address is wrong. */

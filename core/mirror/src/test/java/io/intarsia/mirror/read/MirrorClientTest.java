@@ -3,6 +3,7 @@ package io.intarsia.mirror.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.error.UnreadableException;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class MirrorClientTest {
 
   private MirrorClient open(int minutes, boolean trustsAddress) throws IOException {
     Patience patience = new Patience(Duration.ofMinutes(minutes), trustsAddress);
-    return new MirrorClient(source, new MirrorRetries(patience, warnings::add));
+    return new MirrorClient(source, new MirrorRetries(patience, new DiskServers(), warnings::add));
   }
 
   @Test

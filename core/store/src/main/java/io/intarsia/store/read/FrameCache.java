@@ -60,7 +60,7 @@ public final class FrameCache {
   private volatile long largeMissNanos = System.nanoTime() - COLD_NANOS;
 
   /** Where a store's frames come from. */
-  record Source(PackReader packs, @Nullable FrameFiles files) {}
+  record Source(PackReader packs, @Nullable FrameFiles files, DiskServers servers) {}
 
   /** Takes the limit for the heap. */
   public FrameCache(long maxBytes) {
@@ -93,7 +93,7 @@ public final class FrameCache {
       if (other == null) {
         return;
       }
-      await(other);
+      await(other, source);
     }
   }
 
@@ -256,7 +256,7 @@ public final class FrameCache {
   }
 
   /** Throws the failure of another thread's load, unless it concerns only that thread. */
-  private static void await(CompletableFuture<Boolean> load) throws IOException {
+  private static void await(CompletableFuture<Boolean> load, Source source) throws IOException {
     try {
       load.join();
     } catch (CompletionException e) {
@@ -266,7 +266,7 @@ public final class FrameCache {
       // The holder of a store lock gives up on an outage that a guest waits for.
       boolean mayRetry =
           cause instanceof ClosedChannelException
-              || (cause instanceof ClusterException && DiskServers.areRunning());
+              || (cause instanceof ClusterException && source.servers.areRunning());
       if (!mayRetry || Thread.currentThread().isInterrupted()) {
         throw cause;
       }

@@ -5,6 +5,7 @@ import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
@@ -47,7 +48,11 @@ public final class StoreReader implements ChunkReader {
   private final Fingerprints fingerprints;
 
   public StoreReader(IndexPlaces places, PackReader packs, Fingerprints fingerprints) {
-    this(places, new FrameCache.Source(packs, null), fingerprints, new FrameCache(CACHE_BYTES));
+    this(
+        places,
+        new FrameCache.Source(packs, null, new DiskServers()),
+        fingerprints,
+        new FrameCache(CACHE_BYTES));
   }
 
   private StoreReader(
@@ -65,8 +70,9 @@ public final class StoreReader implements ChunkReader {
   }
 
   /** A reader of the same store that uses a shared cache, and through it the read cache. */
-  public StoreReader with(FrameCache shared, FrameFiles files) {
-    return new StoreReader(places, new FrameCache.Source(packs, files), fingerprints, shared);
+  public StoreReader with(FrameCache shared, FrameFiles files, DiskServers servers) {
+    return new StoreReader(
+        places, new FrameCache.Source(packs, files, servers), fingerprints, shared);
   }
 
   @Override

@@ -25,27 +25,23 @@ class FrameCacheTest {
   private static final FrameId FRAME =
       new FrameId(new PackId(1, 0), 0, 4, 4, PackLayout.STORED, TwinCrc.of(DATA, 0, 4));
 
+  private final DiskServers servers = new DiskServers();
   private final FrameCache cache = new FrameCache(1 << 20);
   private final FutureTask<byte[]> guestRead = new FutureTask<>(this::read);
   private final Thread guest = new Thread(guestRead);
 
   @Test
   void aGuestRepeatsALoadThatTimedOutForAnotherThread() throws Exception {
-    DiskServers.started(this);
-    try {
-      assertThatThrownBy(this::read).isInstanceOf(ClusterException.class);
-      assertThat(guestRead.get()).isEqualTo(DATA);
-    } finally {
-      DiskServers.stopping(this);
-      DiskServers.stopped(this);
-    }
+    servers.started(this);
+    assertThatThrownBy(this::read).isInstanceOf(ClusterException.class);
+    assertThat(guestRead.get()).isEqualTo(DATA);
   }
 
   private byte[] read() throws IOException {
     ByteBuffer into = ByteBuffer.allocate(DATA.length);
     try (FrameCodec codec = new FrameCodec(1);
         PackReader packs = new PackReader(new Outage(), codec, _ -> List.of())) {
-      cache.read(FRAME, new FrameCache.Source(packs, null), 0, into, null);
+      cache.read(FRAME, new FrameCache.Source(packs, null, servers), 0, into, null);
     }
     return into.array();
   }

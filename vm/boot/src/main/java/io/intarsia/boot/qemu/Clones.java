@@ -6,6 +6,7 @@ import io.intarsia.boot.machine.Machine;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.linux.Errno;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
@@ -150,6 +151,11 @@ public final class Clones implements AutoCloseable {
         prefetched(new LibraryExports(library, images, List.of(), false, Exports.Admission.ALL));
     Exports exports =
         new Exports() {
+          @Override
+          public DiskServers diskServers() {
+            return library.diskServers();
+          }
+
           @Override
           public List<String> names() {
             return List.of();

@@ -24,17 +24,19 @@ final class Connection {
   private final int device;
   private final Requests requests;
   private final Problems problems;
+  private final DiskServers servers;
   private final Set<Long> reported = new HashSet<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  Connection(int device, Requests requests, Problems problems) {
+  Connection(int device, Requests requests, Problems problems, DiskServers servers) {
     this.device = device;
     this.requests = requests;
     this.problems = problems;
+    this.servers = servers;
   }
 
   void start() {
-    DiskServers.started(this);
+    servers.started(this);
     for (int i = 1; i <= requests.threads(); i++) {
       threads.add(Thread.ofPlatform().name("fuse-" + i).daemon().start(this::serve));
     }
@@ -54,11 +56,11 @@ final class Connection {
 
   /** Closes the files that are still open. */
   void close() throws IOException {
-    DiskServers.stopping(this);
+    servers.stopping(this);
     try {
       requests.close();
     } finally {
-      DiskServers.stopped(this);
+      servers.stopped(this);
     }
   }
 

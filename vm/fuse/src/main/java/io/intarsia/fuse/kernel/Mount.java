@@ -2,6 +2,7 @@ package io.intarsia.fuse.kernel;
 
 import io.intarsia.bytes.file.MountInfo;
 import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.fuse.node.FuseNode;
@@ -59,13 +60,15 @@ public final class Mount implements AutoCloseable {
   }
 
   /** Mounts at an absolute, link-free path: directly as root, else through {@code fusermount3}. */
-  public static Mount of(Path directory, FuseNode top, Options options, Problems problems)
+  public static Mount of(
+      Path directory, FuseNode top, Options options, Problems problems, DiskServers servers)
       throws IOException {
-    return of(directory, new TreeRequests(top, options.checksModes()), options, problems);
+    return of(directory, new TreeRequests(top, options.checksModes()), options, problems, servers);
   }
 
   /** Mounts a writable tree, and takes ownership of {@code requests}. */
-  public static Mount of(Path directory, Requests requests, Options options, Problems problems)
+  public static Mount of(
+      Path directory, Requests requests, Options options, Problems problems, DiskServers servers)
       throws IOException {
     if (MountTable.has(directory)) {
       throw new LibraryException(directory + " is in use by another 'intarsia mount'");
@@ -83,7 +86,7 @@ public final class Mount implements AutoCloseable {
         throw isUsable ? new MountDeniedException(isRoot, e) : e;
       }
     }
-    Connection connection = new Connection(device, requests, problems);
+    Connection connection = new Connection(device, requests, problems, servers);
     connection.start();
     return new Mount(directory, connection);
   }

@@ -49,6 +49,7 @@ public final class FlushJournal {
   /** The same for a flush in a process that serves no VM. */
   private static final Duration COMMAND_PATIENCE = Duration.ofSeconds(60);
 
+  private final DiskServers servers;
   private final LayeredDisk disk;
   private final JournalWriter writer;
   private final Set<FlushJournal> all;
@@ -94,9 +95,11 @@ public final class FlushJournal {
       LayeredDisk disk,
       StoreKeys keys,
       @Nullable Position position,
-      Set<FlushJournal> all)
+      Set<FlushJournal> all,
+      DiskServers servers)
       throws IOException {
     this.all = all;
+    this.servers = servers;
     this.disk = disk;
     this.writer = new JournalWriter(journals, live, disk, keys, position);
     this.dirty = new DirtyRanges(disk.size());
@@ -170,13 +173,13 @@ public final class FlushJournal {
       }
     }
     disk.flush();
-    boolean wasServing = DiskServers.areRunning();
+    boolean wasServing = servers.areRunning();
     try {
       while (!await(target) || !all.stream().allMatch(FlushJournal::awaitConfirmation)) {
         Duration waited = noteWait(startNanos);
         Requester.requireConnected();
         if (wasServing
-            ? !DiskServers.areRunning() || waited.compareTo(Retrying.VM_TIMEOUT) > 0
+            ? !servers.areRunning() || waited.compareTo(Retrying.VM_TIMEOUT) > 0
             : isStalled(COMMAND_PATIENCE)) {
           throw new ClusterException("the writes are only on this host: " + problem(), problem);
         }

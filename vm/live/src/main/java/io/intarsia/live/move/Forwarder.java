@@ -46,7 +46,10 @@ final class Forwarder {
     String host = MoveContext.home(live).host();
     this.retrying =
         new Retrying(
-            "host %s is serving '%s' again".formatted(host, live.name()), MAX_PAUSE, node.log());
+            "host %s is serving '%s' again".formatted(host, live.name()),
+            MAX_PAUSE,
+            node.library().diskServers(),
+            node.log());
   }
 
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException {

@@ -1,6 +1,5 @@
 package io.intarsia.live.move;
 
-import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
@@ -42,7 +41,7 @@ record MoveContext(
 
   /** Whether waiting requests may fail, because their clients are disconnected. */
   boolean isAbandoned() {
-    return isClosed.get() || (isStopping.get() && !DiskServers.areRunning());
+    return isClosed.get() || (isStopping.get() && !library.diskServers().areRunning());
   }
 
   LiveRecords records() {

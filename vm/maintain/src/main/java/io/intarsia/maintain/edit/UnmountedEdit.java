@@ -58,7 +58,8 @@ final class UnmountedEdit {
   }
 
   private List<RangeList> runCommand() throws IOException {
-    try (RawDiskFiles files = RawDiskFiles.open("live/" + clones.getFirst().name(), disks)) {
+    try (RawDiskFiles files =
+        RawDiskFiles.open("live/" + clones.getFirst().name(), disks, images.diskServers())) {
       int status = DiskCommand.run(request.command(), files.paths(), request.redirectsOutput());
       files.requireNoErrors(); // more telling than the status
       EditRequest.requireSuccess(status);

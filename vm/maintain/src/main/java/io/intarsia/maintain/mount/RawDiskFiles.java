@@ -2,6 +2,7 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.FixedDirectory;
 import io.intarsia.fuse.node.FuseNode;
@@ -44,10 +45,11 @@ public final class RawDiskFiles implements AutoCloseable {
    *
    * @param source the name in the host's mount table
    */
-  public static RawDiskFiles open(String source, List<WritableDisk> disks) throws IOException {
+  public static RawDiskFiles open(String source, List<WritableDisk> disks, DiskServers servers)
+      throws IOException {
     RawDiskFiles result = new RawDiskFiles(WorkDirectory.create());
     try {
-      result.mount(source, disks);
+      result.mount(source, disks, servers);
       return result;
     } catch (IOException | RuntimeException e) {
       result.close();
@@ -55,7 +57,8 @@ public final class RawDiskFiles implements AutoCloseable {
     }
   }
 
-  private void mount(String source, List<WritableDisk> disks) throws IOException {
+  private void mount(String source, List<WritableDisk> disks, DiskServers servers)
+      throws IOException {
     Map<String, FuseNode> names = new LinkedHashMap<>();
     for (WritableDisk disk : disks) {
       String name = "d" + files.size() + ".raw";
@@ -64,7 +67,9 @@ public final class RawDiskFiles implements AutoCloseable {
       paths.add(work.parts().resolve(name));
     }
     FuseNode root = new PrivateRoot(HostUser.id(), new FixedDirectory(names));
-    mount = Mount.of(work.parts(), root, new Mount.Options(source, false, false), this::failed);
+    mount =
+        Mount.of(
+            work.parts(), root, new Mount.Options(source, false, false), this::failed, servers);
   }
 
   private void failed(String path, Throwable cause) {
@@ -95,7 +100,8 @@ public final class RawDiskFiles implements AutoCloseable {
     try {
       if (!usage.awaitClosed(CLOSE_TIMEOUT)) {
         throw new LibraryException(
-            "a process that the command left running still has a disk open; the image was not changed");
+            "a process that the command left running still has a disk open; the image was not"
+                + " changed");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

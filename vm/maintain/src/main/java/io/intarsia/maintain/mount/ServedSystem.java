@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.file.MountInfo;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.kernel.Problems;
 import io.intarsia.library.error.LibraryException;
@@ -30,7 +31,9 @@ public final class ServedSystem {
   static Mount mount(OpenSystem system, String live, Path directory, Problems problems)
       throws IOException {
     Mount.Options options = new Mount.Options(SOURCE + live, false, HostUser.isRoot());
-    return Mount.of(directory, new ServedRequests(system, HostUser.id()), options, problems);
+    // It reads from the back end, which has registered its own server with the store.
+    return Mount.of(
+        directory, new ServedRequests(system, HostUser.id()), options, problems, new DiskServers());
   }
 
   /** The live image whose files are mounted at an absolute, link-free path; null for none. */

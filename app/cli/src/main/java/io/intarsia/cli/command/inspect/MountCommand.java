@@ -50,62 +50,67 @@ public final class MountCommand extends LibraryCommand {
   private final Argument<String> first =
       parameter(
           "[NAME[@V][:PART]]",
-          "The version whose files to mount. PART is a partition or volume from 'intarsia show', such as p1; the"
-              + " default is the root file system. Omit this argument to mount all images.");
+          "The version whose files to mount. PART is a partition or volume from 'intarsia show',"
+              + " such as p1; the default is the root file system. Omit this argument to mount all"
+              + " images.");
   private final Argument<String> second =
       optionalParameter("DIR", "The mount point, an empty directory.");
   private final Argument<Boolean> allowOther =
       flag(
           "--allow-other",
-          "Allow access by other users, subject to file modes and image permissions. Without this option, only you"
-              + " can access the mount, and file modes do not restrict what you can read.");
+          "Allow access by other users, subject to file modes and image permissions. Without this"
+              + " option, only you can access the mount, and file modes do not restrict what you"
+              + " can read.");
 
   private final Argument<Boolean> writable =
       flag(
           "--rw",
-          "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
-              + " mount an existing live image, give live/NAME in place of the version.",
-          "The image is opened in a small VM, with all file systems in its fstab. This needs no root.");
+          "Mount the version read-write. Changes go to a new live image; store them with 'intarsia"
+              + " commit'. To mount an existing live image, give live/NAME in place of the"
+              + " version.",
+          "The image is opened in a small VM, with all file systems in its fstab. This needs no"
+              + " root.");
   private final Argument<BackendKind> backend = option(BackendArguments.backend());
   private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
 
   private final Argument<Boolean> live =
       flag(
           "--live",
-          "Instead of images, mount a writable directory in which you can keep any files. This is called the live"
-              + " directory, and is unrelated to live images. The files are deduplicated in the background, even"
-              + " while they are in use.");
+          "Instead of images, mount a writable directory in which you can keep any files. This is"
+              + " called the live directory, and is unrelated to live images. The files are"
+              + " deduplicated in the background, even while they are in use.");
 
   private final Argument<Duration> storeAfter =
       option(
           "--store-after",
           "TIME",
           Durations::parseOrSeconds,
-          "With --live: deduplicate a file after this long even if it is still being written. A new file, or one"
-              + " with large changes, is deduplicated a few seconds after its last write. A plain number counts seconds."
-              + " Default: 5m, or 36h for a file with less than 256 MiB of changes.");
+          "With --live: deduplicate a file after this long even if it is still being written. A new"
+              + " file, or one with large changes, is deduplicated a few seconds after its last"
+              + " write. A plain number counts seconds. Default: 5m, or 36h for a file with less"
+              + " than 256 MiB of changes.");
 
   private final Argument<Long> storeOver =
       option(
           "--store-over",
           "SIZE",
           Sizes::parseLong,
-          "With --live: if a file has more than SIZE of pending writes, deduplicate it within seconds, even if it is still being"
-              + " written. Default: 8GiB.");
+          "With --live: if a file has more than SIZE of pending writes, deduplicate it within"
+              + " seconds, even if it is still being written. Default: 8GiB.");
 
   private final Argument<MountOptions> options =
       option(
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. nosuid and nodev are always on, except when root"
-              + " uses --live with a store that belongs to root.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. nosuid and nodev are always"
+              + " on, except when root uses --live with a store that belongs to root.");
 
   private final Argument<Boolean> background =
       flag(
           "--background",
-          "Return once the directory is mounted, and continue in the background. To capture later messages, redirect"
-              + " standard error to a file.");
+          "Return once the directory is mounted, and continue in the background. To capture later"
+              + " messages, redirect standard error to a file.");
 
   /** For 'mount -a', which cannot match the store in fstab with the source in the mount table. */
   private final Argument<Boolean> unlessMounted =
@@ -121,7 +126,8 @@ public final class MountCommand extends LibraryCommand {
         "The command runs until you press Ctrl-C or unmount the directory with 'intarsia umount'.",
         "If you give only DIR, all images are mounted. Each version's disk appears as"
             + " DIR/images/NAME/VERSION/disk.raw, and the files of each partition appear under"
-            + " DIR/images/NAME/VERSION/files/PART. Live images appear as writable disks at DIR/live/NAME.raw.");
+            + " DIR/images/NAME/VERSION/files/PART. Live images appear as writable disks at"
+            + " DIR/live/NAME.raw.");
     withoutJson();
     synopsis("[NAME[@V][:PART]] DIR");
     examples(
@@ -242,7 +248,8 @@ public final class MountCommand extends LibraryCommand {
       }
       Mount.Options mountOptions =
           new Mount.Options(source(), flags, allowOther.get(), allowOther.get());
-      try (Mount mount = Mount.of(directory, top, mountOptions, this::report)) {
+      try (Mount mount =
+          Mount.of(directory, top, mountOptions, this::report, library.diskServers())) {
         mounts.register(directory);
         serve(mount::awaitEnd, directory);
       }
@@ -266,7 +273,9 @@ public final class MountCommand extends LibraryCommand {
             allowOther.get(),
             true);
     try (LiveDirectory files = LiveDirectory.open(library, owner, limits);
-        Mount mount = Mount.of(directory, files.requests(), mountOptions, this::report)) {
+        Mount mount =
+            Mount.of(
+                directory, files.requests(), mountOptions, this::report, library.diskServers())) {
       mounts.register(directory);
       mount.readFarAhead();
       files.background().start();

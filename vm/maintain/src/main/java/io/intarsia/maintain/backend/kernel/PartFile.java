@@ -27,7 +27,8 @@ record PartFile(Part part, long inode, long uid, IoFunction<Part, ByteSource> op
         directory,
         rootDirectory(disk.parts(), HostUser.id(), disk::open),
         new Mount.Options("live/" + disk.live(), false, false),
-        (_, _) -> {});
+        (_, _) -> {},
+        disk.images().diskServers());
   }
 
   private static FuseNode rootDirectory(

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.backend.vm;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.maintain.disk.LiveDisk;
 import io.intarsia.nbd.Exports;
 import java.io.IOException;
@@ -8,6 +9,11 @@ import java.util.List;
 
 /** The parts of a live image over NBD, each under its index. */
 record PartExports(LiveDisk disk) implements Exports {
+  @Override
+  public DiskServers diskServers() {
+    return disk.images().diskServers();
+  }
+
   @Override
   public List<String> names() {
     return List.of();
