@@ -2,12 +2,16 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.backup.restore.Replace;
+import io.intarsia.backup.restore.Restored;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.terminal.Elements;
 import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.library.attempt.PatchEvidence;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.cache.CacheResult;
 import io.intarsia.library.cache.NearShare;
 import io.intarsia.library.deploy.DeployResult;
@@ -17,6 +21,7 @@ import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.inspection.UnbootableVersion;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.VerifyResult;
+import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.RepairResult;
@@ -52,6 +57,11 @@ final class KeyTables {
    */
   private static final Map<Class<?>, String> RESULTS =
       Map.ofEntries(
+          Map.entry(MirrorStatus.Run.class, "mirror-run"),
+          Map.entry(NightlyRun.Setting.class, "nightly-setting"),
+          Map.entry(PatchEvidence.ChangedPackage.class, "evidence-package"),
+          Map.entry(Replace.Disk.class, "replaced-disk"),
+          Map.entry(Restored.Server.class, "disk-server"),
           Map.entry(SharedBytes.Other.class, "similar"),
           Map.entry(JobLine.class, "job-line"),
           Map.entry(HealResult.class, "heal"),

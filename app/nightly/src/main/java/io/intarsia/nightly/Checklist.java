@@ -2,7 +2,6 @@ package io.intarsia.nightly;
 
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.catalog.Gap;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -32,11 +31,15 @@ public final class Checklist {
     }
   }
 
-  private record Result(String check, Status status, String message, @Nullable String remedy) {}
+  /// @param check such as `store`, `mirror s3:bucket` or `mail`; not unique
+  /// @param status `ok`, `warning`, `failed` or `skipped`
+  /// @param remedy the next step; every failure has one
+  private record NightlyCheckJson(
+      String check, Status status, String message, @Nullable String remedy) {}
 
   private final NightlySettings settings;
   private final Consumer<String> starting;
-  private final List<Result> results = new ArrayList<>();
+  private final List<NightlyCheckJson> results = new ArrayList<>();
 
   private final List<Gap> gaps = new ArrayList<>();
 
@@ -47,7 +50,8 @@ public final class Checklist {
 
   void add(String check, Status status, String message, @Nullable String remedy) {
     results.add(
-        new Result(shown(check), status, shown(message), remedy == null ? null : shown(remedy)));
+        new NightlyCheckJson(
+            shown(check), status, shown(message), remedy == null ? null : shown(remedy)));
   }
 
   /**
@@ -101,7 +105,7 @@ public final class Checklist {
   }
 
   public void text(TextOutput text, boolean onlyProblems) throws IOException {
-    for (Result each : results) {
+    for (NightlyCheckJson each : results) {
       if (!onlyProblems || (each.status() != Status.OK && each.status() != Status.SKIPPED)) {
         text.line("%-8s %s: %s".formatted(each.status().text(), each.check(), each.message()));
         if (each.remedy() != null) {
@@ -111,15 +115,7 @@ public final class Checklist {
     }
   }
 
-  public void json(JsonOutput json) {
-    json.array(
-        results,
-        (out, each) ->
-            out.object()
-                .put("check", each.check())
-                .put("status", each.status().text())
-                .put("message", each.message())
-                .put("remedy", each.remedy())
-                .endObject());
+  public List<Record> json() {
+    return List.copyOf(results);
   }
 }

@@ -7,11 +7,11 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
@@ -20,6 +20,7 @@ import io.intarsia.library.history.RetentionPlan;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.AttachedDisks;
+import io.intarsia.nightly.NarrowingPreview.NightlyInheritedJson;
 import io.intarsia.nightly.settings.Kept;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -235,23 +237,32 @@ public final class DryRun {
     }
   }
 
-  public void json(JsonOutput json) {
-    json.object();
-    NightlyRunReport.settings(json, settings.inForce(true));
-    json.put("steps", steps).put("errors", errors).array("vms");
-    for (Plan plan : plans) {
-      json.object()
-          .put("vm", plan.vm().name())
-          .put("uuid", plan.vm().uuid())
-          .put("retention", plan.retention())
-          .put("skipped", plan.skipped())
-          .put("removed", plan.removed())
-          .endObject();
+  /// @param errors wrong settings, and other reasons for which the job would fail
+  /// @param inherited present if an [inherited
+  ///   policy](../guides/backup-nightly.md#inherited-retention) keeps more than the settings
+  private record NightlyPlanJson(
+      List<NightlyRun.Setting> settings,
+      List<String> steps,
+      List<String> errors,
+      List<NightlyVmJson> vms,
+      Optional<NightlyInheritedJson> inherited) {}
+
+  public Record json() {
+    return new NightlyPlanJson(
+        settings.inForce(true),
+        steps,
+        errors,
+        plans.stream().map(NightlyVmJson::of).toList(),
+        Optional.ofNullable(narrowing).map(NarrowingPreview::json));
+  }
+
+  /// @param skipped why the VM would not be backed up
+  /// @param removed the `NAME@V` that would be removed after its backup
+  record NightlyVmJson(
+      String vm, String uuid, String retention, @Nullable String skipped, List<String> removed) {
+    static NightlyVmJson of(Plan plan) {
+      return new NightlyVmJson(
+          plan.vm().name(), plan.vm().uuid(), plan.retention(), plan.skipped(), plan.removed());
     }
-    json.endArray();
-    if (narrowing != null) {
-      narrowing.json(json);
-    }
-    json.endObject();
   }
 }

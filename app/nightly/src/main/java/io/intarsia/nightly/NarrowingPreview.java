@@ -2,7 +2,6 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.security.Passwords;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.history.VersionSummary;
@@ -13,6 +12,7 @@ import io.intarsia.nightly.settings.OtherJobs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,29 +97,37 @@ final class NarrowingPreview {
     text.line("To accept that, run:").line("  " + settings.commandLine("--set", assignment));
   }
 
-  void json(JsonOutput json) {
-    json.object("inherited").put("ids", ids).array("changes");
-    for (Change each : changes) {
-      json.object()
-          .put("subject", each.subject)
-          .put("before", each.before.textBeside(each.after))
-          .put("after", each.after.text());
-      if (each.removed != null) {
-        json.array(
-            "removed",
-            each.removed,
-            (out, version) ->
-                out.object()
-                    .put("version", name(version))
-                    .put("time", version.created())
-                    .endObject());
-      }
-      json.endObject();
-    }
-    json.endArray().endObject();
-  }
-
   private static String name(VersionSummary version) {
     return version.image() + "@" + version.version();
+  }
+
+  /// @param ids the value of `replace-retention` that accepts the changes
+  record NightlyInheritedJson(List<String> ids, List<NightlyNarrowingJson> changes) {}
+
+  NightlyInheritedJson json() {
+    return new NightlyInheritedJson(ids, changes.stream().map(NightlyNarrowingJson::of).toList());
+  }
+
+  /// @param subject a VM's name, or a destination of `push`
+  /// @param before what is kept, in words
+  /// @param after what is kept, in words
+  /// @param removed what the VM's next backup would then also remove. Missing for a destination
+  record NightlyNarrowingJson(
+      String subject, String before, String after, Optional<List<NightlyRemovalJson>> removed) {
+    static NightlyNarrowingJson of(Change each) {
+      return new NightlyNarrowingJson(
+          each.subject,
+          each.before.textBeside(each.after),
+          each.after.text(),
+          Optional.ofNullable(each.removed)
+              .map(all -> all.stream().map(NightlyRemovalJson::of).toList()));
+    }
+  }
+
+  /// @param version `NAME@V`
+  record NightlyRemovalJson(String version, String time) {
+    static NightlyRemovalJson of(VersionSummary version) {
+      return new NightlyRemovalJson(name(version), version.created());
+    }
   }
 }

@@ -4,6 +4,7 @@ import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.AttemptJson;
 import io.intarsia.command.report.AttemptReport;
 import io.intarsia.command.report.ShowJson;
 import io.intarsia.command.report.ShowReport;
@@ -85,7 +86,10 @@ public final class ShowCommand extends LibraryCommand {
             .toList();
     if (attempts.get()) {
       printResult(
-          json -> AttemptReport.list(json, all, withEvidence),
+          () ->
+              all.stream()
+                  .map(each -> AttemptJson.of(each, withEvidence.contains(each.id()), null))
+                  .toList(),
           text -> AttemptReport.list(text, all, withEvidence));
       return;
     }
@@ -95,7 +99,7 @@ public final class ShowCommand extends LibraryCommand {
             : releases.attempt(name, attempt.get());
     PatchEvidence evidence = releases.evidence(name, chosen.id());
     printResult(
-        json -> AttemptReport.json(json, chosen, evidence),
+        () -> AttemptJson.of(chosen, evidence != null, evidence),
         text -> AttemptReport.text(text, chosen, evidence));
   }
 

@@ -3,7 +3,6 @@ package io.intarsia.command.report;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -27,14 +26,6 @@ public final class AttemptReport {
 
   private AttemptReport() {}
 
-  /**
-   * @param withEvidence the IDs of those that have it
-   */
-  public static void list(JsonOutput json, List<PatchAttempt> attempts, List<String> withEvidence) {
-    json.array(
-        attempts, (out, each) -> fields(out, each, withEvidence.contains(each.id())).endObject());
-  }
-
   public static void list(TextOutput text, List<PatchAttempt> attempts, List<String> withEvidence)
       throws IOException {
     new Columns<PatchAttempt>()
@@ -49,51 +40,6 @@ public final class AttemptReport {
 
   private static String versions(PatchAttempt attempt) {
     return attempt.from() + (attempt.to() == null ? "" : " -> " + attempt.to());
-  }
-
-  private static JsonOutput fields(JsonOutput json, PatchAttempt attempt, boolean hasEvidence) {
-    json.object()
-        .put("id", attempt.id())
-        .put("from", attempt.from())
-        .putOptional("to", attempt.to() == null ? null : attempt.to().longValue())
-        .put("result", attempt.result().word())
-        .put("reason", attempt.reason().isEmpty() ? null : attempt.reason());
-    StatusReport.omissions(json, attempt.omissions());
-    return StatusReport.author(json, attempt.by()).put("hasEvidence", hasEvidence);
-  }
-
-  public static void json(JsonOutput json, PatchAttempt attempt, @Nullable PatchEvidence evidence) {
-    fields(json, attempt, evidence != null);
-    if (evidence != null) {
-      json.object("evidence")
-          .array(
-              "packages",
-              evidence.packages(),
-              (out, each) ->
-                  out.object()
-                      .put("name", each.name())
-                      .put("from", each.from())
-                      .put("to", each.to())
-                      .endObject())
-          .array("fixed", evidence.fixed(), AttemptReport::advisory)
-          .array("remaining", evidence.remaining(), AttemptReport::advisory)
-          .put("newDefaults", evidence.newDefaults())
-          .put("notes", evidence.notes())
-          .put("output", evidence.output().text())
-          .put("testOutput", evidence.testOutput().text())
-          .put("console", evidence.console().text())
-          .endObject();
-    }
-    json.endObject();
-  }
-
-  private static void advisory(JsonOutput json, KnownAdvisory advisory) {
-    json.object()
-        .put("id", advisory.id())
-        .put("package", advisory.source())
-        .put("severity", advisory.severity())
-        .put("fixable", advisory.isFixable())
-        .endObject();
   }
 
   /** The programs' output comes last, so that an error stays on the screen. */

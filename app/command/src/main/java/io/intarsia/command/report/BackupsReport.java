@@ -2,7 +2,6 @@ package io.intarsia.command.report;
 
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -11,7 +10,6 @@ import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
-import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
@@ -137,67 +135,17 @@ public record BackupsReport(
             + MirrorsReport.age(check.time(), DueTimes.now(vm), " ago");
   }
 
-  public void json(JsonOutput json) {
-    json.array(vms, this::json);
-  }
-
-  private void json(JsonOutput json, BackupStatus vm) {
-    GoodBackup good = vm.lastGood();
-    BackupError error = vm.lastError();
-    json.object()
-        .put("vm", vm.vm())
-        .put("uuid", vm.uuid())
-        .put("host", vm.host())
-        .put("image", vm.image())
-        .put("state", BackupCheck.text(states.apply(vm)))
-        .put("tried", vm.tried().toString())
-        .put("good", good == null ? null : good.image() + "@" + good.version())
-        .put("goodTime", good == null ? null : good.time().toString())
-        .put("error", error == null ? null : error.text())
-        .put("errorTime", error == null ? null : error.time().toString())
-        .put("consistency", vm.consistency())
-        .put("warnings", vm.warnings())
-        .array("missingListings", vm.missingListings(), BackupsReport::missingListing)
-        .put("retention", NightlyRun.retention(runs, vm))
-        .array("checks", vm.checks(), (out, check) -> check(out.object(), check));
-    json.putGaps(vm.gaps());
-    if (vm.offsiteVerified() != null) {
-      check(json.object("offsiteVerified"), vm.offsiteVerified());
-    }
-    NightlyRun run = NightlyRun.of(runs, vm);
-    if (run != null) {
-      NightlyRunReport.summary(json.object("run"), run).endObject();
-    }
-    json.array(
-        "runs",
-        runs.stream().filter(each -> each.isOnHostOf(vm) && each.isCurrent(runs)).toList(),
-        (out, each) -> NightlyRunReport.summary(out.object(), each).endObject());
-    json.array("mirrors", mirrors, MirrorsReport::json);
-    json.endObject();
-  }
-
-  private static void missingListing(JsonOutput json, MissingListing missing) {
-    json.object()
-        .put("partition", missing.partition())
-        .put("filesystem", missing.filesystem())
-        .put("problem", missing.problem())
-        .endObject();
-  }
-
-  private static void check(JsonOutput json, BackupCheck check) {
-    json.put("check", BackupCheck.text(check.kind()))
-        .put("version", check.version())
-        .put("time", check.time().toString())
-        .put("result", BackupCheck.text(check.outcome()))
-        .put("detail", check.detail())
-        .endObject();
-  }
-
   private static String lastGood(@Nullable GoodBackup good) {
     return good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version();
   }
 
   private static String lastError(@Nullable BackupError error) {
     return error == null ? "-" : Times.withZone(error.time()) + " " + MessageLine.of(error.text());
+  }
+
+  public List<Record> json() {
+    return vms.stream()
+        .<Record>map(vm -> BackupsJson.of(vm, states.apply(vm), runs, mirrors))
+        .toList();
   }
 }

@@ -1,12 +1,12 @@
 package io.intarsia.command.report;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Run;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a mirror in the backup list. */
@@ -43,23 +43,21 @@ public final class MirrorsReport {
     return BackupCheck.text(run.result()) + " " + age(run.time(), now, " ago") + why;
   }
 
-  static void json(JsonOutput json, MirrorStatus mirror) {
-    Instant updated = mirror.updated();
-    json.object()
-        .put("destination", mirror.destination())
-        .put("updated", updated == null ? null : updated.toString());
-    json(json, "lastUpdate", mirror.lastUpdate());
-    json(json, "lastVerification", mirror.lastCheck());
-    json.endObject();
-  }
-
-  private static void json(JsonOutput json, String key, @Nullable Run run) {
-    if (run != null) {
-      json.object(key)
-          .put("time", run.time().toString())
-          .put("result", BackupCheck.text(run.result()))
-          .put("message", run.message())
-          .endObject();
+  /// @param destination without credentials
+  /// @param updated when the mirror was last up to date
+  /// @param lastUpdate the latest attempt to update it
+  /// @param lastVerification the latest `mirror --verify`
+  record MirrorStateJson(
+      String destination,
+      @Nullable Instant updated,
+      Run lastUpdate,
+      Optional<Run> lastVerification) {
+    static MirrorStateJson of(MirrorStatus mirror) {
+      return new MirrorStateJson(
+          mirror.destination(),
+          mirror.updated(),
+          mirror.lastUpdate(),
+          Optional.ofNullable(mirror.lastCheck()));
     }
   }
 }

@@ -2,7 +2,6 @@ package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -11,8 +10,10 @@ import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.backup.NightlyStep;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs of the nightly job as text and as JSON. */
 public final class NightlyRunReport {
@@ -74,43 +75,64 @@ public final class NightlyRunReport {
         .print(text, settings);
   }
 
-  public static void settings(JsonOutput json, List<Setting> settings) {
-    json.array(
-        "settings",
-        settings,
-        (out, each) ->
-            out.object()
-                .put("name", each.name())
-                .put("value", each.value())
-                .put("source", each.source())
-                .endObject());
-  }
-
-  /** The keys of a run, without its settings and steps. */
-  public static JsonOutput summary(JsonOutput json, NightlyRun run) {
-    return json.put("id", run.id())
-        .put("host", run.host())
-        .put("config", run.job().isEmpty() ? null : run.job())
-        .put("state", run.stateText())
-        .put("started", run.started().toString())
-        .put("updated", run.updated().toString())
-        .put("next", run.next() == null ? null : run.next().toString());
-  }
-
-  public static void json(JsonOutput json, NightlyRun run) {
-    settings(summary(json.object(), run), run.settings());
-    json.array("steps");
-    for (NightlyStep step : run.steps()) {
-      json.object()
-          .put("name", step.name())
-          .put("uuid", step.vm())
-          .put("retention", step.retention())
-          .put("result", step.outcomeText())
-          .putSeconds("seconds", step.millis() / 1000.0)
-          .put("message", step.message())
-          .put("log", step.log())
-          .endObject();
+  /// @param config the job's settings file; null if it was not recorded
+  /// @param state `running`, `succeeded`, `failed`, `stopped` or `killed`
+  /// @param started when the run was first recorded
+  /// @param updated when the run was last recorded
+  /// @param next the earliest time of the next run; null without the systemd timer
+  public record NightlyStateJson(
+      String id,
+      String host,
+      @Nullable String config,
+      String state,
+      Instant started,
+      Instant updated,
+      @Nullable Instant next) {
+    public static NightlyStateJson of(NightlyRun run) {
+      return new NightlyStateJson(
+          run.id(),
+          run.host(),
+          run.job().isEmpty() ? null : run.job(),
+          run.stateText(),
+          run.started(),
+          run.updated(),
+          run.next());
     }
-    json.endArray().endObject();
+  }
+
+  public record NightlyRunJson(
+      NightlyStateJson stateKeys, List<Setting> settings, List<NightlyStepJson> steps) {
+    public static NightlyRunJson of(NightlyRun run) {
+      return new NightlyRunJson(
+          NightlyStateJson.of(run),
+          run.settings(),
+          run.steps().stream().map(NightlyStepJson::of).toList());
+    }
+  }
+
+  /// @param name such as `verify`, `backup db` or `gc`
+  /// @param uuid of the VM that the step backs up
+  /// @param retention of the VM that the step backs up
+  /// @param result `pending`, `running`, `ok`, `skipped` or `failed`
+  /// @param message why the step failed or was skipped, or its progress while it runs; may be empty
+  /// @param log what it printed; a long log is shortened
+  record NightlyStepJson(
+      String name,
+      @Nullable String uuid,
+      @Nullable String retention,
+      String result,
+      double seconds,
+      String message,
+      String log) {
+    static NightlyStepJson of(NightlyStep step) {
+      return new NightlyStepJson(
+          step.name(),
+          step.vm(),
+          step.retention(),
+          step.outcomeText(),
+          step.millis() / 1000.0,
+          step.message(),
+          step.log());
+    }
   }
 }

@@ -34,11 +34,6 @@ public final class StatusReport {
     json.putRecord("boot", VersionStatusJson.BootStatusJson.of(boot));
   }
 
-  static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
-    return json.put("by", by == null ? null : by.name())
-        .putRecord("at", by == null ? null : by.at());
-  }
-
   /** The most severe first. */
   public static List<Map.Entry<String, Integer>> bySeverity(VersionStatus.Fixable fixable) {
     return List.of(

@@ -8,6 +8,7 @@ import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.lifecycle.RememberedRuns;
 import io.intarsia.command.report.BackupsReport;
 import io.intarsia.command.report.NightlyRunReport;
+import io.intarsia.command.report.NightlyRunReport.NightlyRunJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
@@ -122,7 +123,7 @@ public final class BackupsCommand extends LibraryCommand {
     List<String> stored = all.stream().map(NightlyRun::id).toList();
     all.addAll(0, latest.stream().filter(each -> !stored.contains(each.id())).toList());
     if (runs.get()) {
-      printList(all, NightlyRunReport::json, text -> NightlyRunReport.list(text, all));
+      printList(all, NightlyRunJson::of, text -> NightlyRunReport.list(text, all));
       return ExitStatus.DONE;
     }
     Optional<NightlyRun> newest = latest.stream().max(Comparator.comparing(NightlyRun::started));
@@ -135,8 +136,7 @@ public final class BackupsCommand extends LibraryCommand {
                 new NoSuchVersionException(
                     "there is no run '%s' of the nightly job; 'intarsia backups --runs' lists them"
                         .formatted(run.get())));
-    printResult(
-        json -> NightlyRunReport.json(json, found), text -> NightlyRunReport.text(text, found));
+    printResult(() -> NightlyRunJson.of(found), text -> NightlyRunReport.text(text, found));
     return ExitStatus.DONE;
   }
 
@@ -231,8 +231,11 @@ public final class BackupsCommand extends LibraryCommand {
           "other jobs may now remove what this one kept; check with 'intarsia nightly --dry-run'");
     }
     printResult(
-        json -> json.object().put("vm", vm).endObject(),
+        () -> new BackupsForgetJson(vm),
         text -> text.line("forgot " + MessageLine.of(vm) + "; its backups are kept"));
     return ExitStatus.DONE;
   }
+
+  /// @param vm the name, UUID or job that was given
+  private record BackupsForgetJson(String vm) {}
 }

@@ -2,7 +2,6 @@ package io.intarsia.nightly.setup;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.lifecycle.VmLife;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.StaleTable;
@@ -13,18 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands that remedy what the status reports. */
 record Actions(NightlySettings settings, String libvirtUri) {
-  /**
-   * @param arguments the whole command line after the program's name
-   */
-  record Action(String action, String label, List<String> arguments) {
-    static void json(JsonOutput json, Action each) {
-      json.object()
-          .put("action", each.action)
-          .put("label", each.label)
-          .put("arguments", each.arguments)
-          .endObject();
-    }
-  }
+  /// @param action `back-up`, `adopt`, `skip`, `retire`, `rename-settings`, `remove-settings` or
+  ///   `review-retention`
+  /// @param label the text for a button
+  /// @param arguments the command line after `intarsia`
+  record NightlyActionJson(String action, String label, List<String> arguments) {}
 
   List<String> storeArguments() {
     List<String> words = new ArrayList<>(List.of("--store=" + settings.store().readLocation()));
@@ -63,7 +55,7 @@ record Actions(NightlySettings settings, String libvirtUri) {
   }
 
   /** The most likely remedy comes first. */
-  List<Action> of(VmLife vm) {
+  List<NightlyActionJson> of(VmLife vm) {
     return switch (vm.stage()) {
       case DELETED, RETIRED -> vm.status() == null ? List.of() : List.of(retire(vm));
       case ELSEWHERE ->
@@ -76,10 +68,10 @@ record Actions(NightlySettings settings, String libvirtUri) {
   }
 
   /** Saving any setting of a renamed VM also renames its table. */
-  Action of(StaleTable table) {
+  NightlyActionJson of(StaleTable table) {
     Vm vm = table.renamed();
     if (vm != null) {
-      return new Action(
+      return new NightlyActionJson(
           "rename-settings",
           "Update settings",
           settings.command(List.of(setSkip(vm.uuid(), table.skips()))));
@@ -87,14 +79,16 @@ record Actions(NightlySettings settings, String libvirtUri) {
     List<Key> keys = table.keys().isEmpty() ? List.of(Key.SKIP) : table.keys();
     var words =
         keys.stream().distinct().map(key -> "--set=vm." + table.name() + "." + key.text() + "=");
-    return new Action("remove-settings", "Remove settings", settings.command(words.toList()));
+    return new NightlyActionJson(
+        "remove-settings", "Remove settings", settings.command(words.toList()));
   }
 
-  private Action backUp(VmLife vm) {
-    return new Action("back-up", "Back up now", settings.command(List.of("--", vm.uuid())));
+  private NightlyActionJson backUp(VmLife vm) {
+    return new NightlyActionJson(
+        "back-up", "Back up now", settings.command(List.of("--", vm.uuid())));
   }
 
-  private Action adopt(VmLife vm) {
+  private NightlyActionJson adopt(VmLife vm) {
     List<String> words = storeArguments();
     words.addAll(List.of("backup", "--connect=" + libvirtUri, "--adopt"));
     VmSettings own = settings.of(new Vm(vm.uuid(), vm.name()));
@@ -103,25 +97,26 @@ record Actions(NightlySettings settings, String libvirtUri) {
         .list(Key.DROP, new Vm(vm.uuid(), vm.name()))
         .forEach(what -> words.add("--drop=" + what));
     words.addAll(List.of("--", vm.uuid()));
-    return new Action("adopt", "Adopt and back up", words);
+    return new NightlyActionJson("adopt", "Adopt and back up", words);
   }
 
-  private Action skip(VmLife vm) {
-    return new Action("skip", "Skip", settings.command(List.of(setSkip(vm.uuid(), true))));
+  private NightlyActionJson skip(VmLife vm) {
+    return new NightlyActionJson(
+        "skip", "Skip", settings.command(List.of(setSkip(vm.uuid(), true))));
   }
 
   private static String setSkip(String uuid, boolean isSkipped) {
     return "--set=vm." + uuid + ".skip=" + isSkipped;
   }
 
-  private Action retire(VmLife vm) {
+  private NightlyActionJson retire(VmLife vm) {
     List<String> words = storeArguments();
     words.addAll(List.of("backups", "--forget=" + vm.uuid()));
-    return new Action("retire", "Retire", words);
+    return new NightlyActionJson("retire", "Retire", words);
   }
 
-  Action reviewRetention() {
-    return new Action(
+  NightlyActionJson reviewRetention() {
+    return new NightlyActionJson(
         "review-retention", "Review retention", settings.command(List.of("--dry-run")));
   }
 }

@@ -7,8 +7,8 @@ import io.intarsia.command.lifecycle.RestorePoints;
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.report.MirrorsReport;
 import io.intarsia.command.report.NightlyRunReport;
+import io.intarsia.command.report.NightlyRunReport.NightlyStateJson;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -36,6 +36,11 @@ import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsProblem;
 import io.intarsia.nightly.settings.StaleTable;
+import io.intarsia.nightly.setup.NightlyStatusJson.NightlyCopyJson;
+import io.intarsia.nightly.setup.NightlyStatusJson.NightlyNoticeJson;
+import io.intarsia.nightly.setup.NightlyStatusJson.NightlyRecoveryJson;
+import io.intarsia.nightly.setup.NightlyStatusJson.NightlyResultJson;
+import io.intarsia.nightly.setup.NightlyStatusJson.NightlyStoreJson;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,7 +52,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -56,17 +60,6 @@ import org.jspecify.annotations.Nullable;
 /** The output of {@code nightly --status}. A part that cannot be read becomes a problem. */
 public final class JobStatus {
   static final Duration STORE_TIMEOUT = Duration.ofMinutes(1);
-
-  private static final List<Key> TEXTS =
-      List.of(
-          Key.STORE,
-          Key.KEY_FILE,
-          Key.RECOVER_FROM,
-          Key.MAIL_FROM,
-          Key.NOTIFY,
-          Key.SMTP_PASSWORD_FILE,
-          Key.MANUAL_DAYS);
-  private static final List<Key> LISTS = List.of(Key.PUSH, Key.MIRROR, Key.MAIL);
 
   private final NightlySettings settings;
   private final NightlyHost host;
@@ -314,62 +307,35 @@ public final class JobStatus {
     }
   }
 
-  public void json(JsonOutput json) {
-    json.object().put("config", settings.job()).put("problems", problems()).object("settings");
-    TEXTS.forEach(key -> json.put(key.text(), settings.get(key)));
-    Key.KEEP.forEach(key -> json.put(key.text(), settings.get(key)));
-    LISTS.forEach(key -> json.put(key.text(), settings.values(key)));
-    json.put(Key.SMTP.text(), MailSetup.server(settings))
-        .put(SetupRequest.SMTP_USER, MailSetup.user(settings))
-        .put(SetupRequest.TIME, schedule.time())
-        .put(SetupRequest.TIMER, schedule.isOn())
-        .endObject();
-    json.put("next", schedule.isOn() ? Objects.toString(host.nextRun(), null) : null);
-    json.object("store")
-        .put("state", storeState)
-        .put("encrypted", isEncrypted)
-        .putOptional("freeBytes", space == null ? null : space.freeBytes())
-        .putOptional("totalBytes", space == null ? null : space.totalBytes())
-        .put("fullDate", space == null ? null : Objects.toString(space.full(), null))
-        .put("low", space != null && (space.isLow() || space.isFullSoon()))
-        .endObject();
-    RecoveryStatus.json(json, settings);
+  public Record json() {
     Actions actions = new Actions(settings, host.libvirtUri());
-    json.put("storeArguments", actions.storeArguments()).put("connect", actions.libvirtUri());
-    if (lastRun != null) {
-      NightlyRunReport.summary(json.object("lastRun"), lastRun).endObject();
-    }
-    json.put("steps", steps())
-        .array("runs", runs, JobStatus::run)
-        .array("copies", copies, this::copy);
-    json.array("notices");
-    for (StaleTable table : settings.staleTables()) {
-      json.object().put("message", SettingsProblem.sentence(table.message()));
-      json.array("actions", List.of(actions.of(table)), Actions.Action::json).endObject();
-    }
     boolean hasStore = !storeState.equals("unavailable") && !settings.isOn(Key.RECOVER_FROM);
-    for (String message : hasStore ? inherited : List.<String>of()) {
-      json.object().put("message", message);
-      json.array("actions", List.of(actions.reviewRetention()), Actions.Action::json).endObject();
+    List<NightlyNoticeJson> notices = new ArrayList<>();
+    for (StaleTable table : settings.staleTables()) {
+      notices.add(
+          new NightlyNoticeJson(
+              SettingsProblem.sentence(table.message()), List.of(actions.of(table))));
     }
-    json.endArray()
-        .array("vms", rows, (out, row) -> row.json(out, actions, copies, hasStore))
-        .endObject();
-  }
-
-  private static void run(JsonOutput json, NightlyRun run) {
-    var failures = run.problems().stream().map(step -> step.name() + ": " + step.message());
-    NightlyRunReport.summary(json.object(), run).put("failures", failures.toList()).endObject();
-  }
-
-  private void copy(JsonOutput json, Destination copy) {
-    json.object()
-        .put("kind", copy.kind().text())
-        .put("destination", copy.name())
-        .put("updated", Objects.toString(copy.updated(), null))
-        .put("overdue", overdueCopies.contains(copy))
-        .put("error", copy.error())
-        .put("contentsKnown", copy.isExact())
-        .endObject();
+    for (String message : hasStore ? inherited : List.<String>of()) {
+      notices.add(new NightlyNoticeJson(message, List.of(actions.reviewRetention())));
+    }
+    return new NightlyStatusJson(
+        settings.job(),
+        problems(),
+        NightlyFormJson.of(settings, schedule),
+        schedule.isOn() ? host.nextRun() : null,
+        NightlyStoreJson.of(storeState, isEncrypted, space),
+        Optional.ofNullable(settings.store().recoverFrom())
+            .map(mirror -> NightlyRecoveryJson.of(mirror, settings)),
+        actions.storeArguments(),
+        actions.libvirtUri(),
+        Optional.ofNullable(lastRun).map(NightlyStateJson::of),
+        steps(),
+        runs.stream().map(NightlyResultJson::of).toList(),
+        copies.stream()
+            .map(copy -> NightlyCopyJson.of(copy, overdueCopies.contains(copy)))
+            .toList(),
+        notices,
+        rows.stream().map(row -> NightlyBackupsJson.of(row, actions, copies, hasStore)).toList());
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.error.LibraryException;
@@ -49,21 +48,6 @@ public record SetupReport(
     }
   }
 
-  public void json(JsonOutput json) {
-    json.object().put("changed", changed).put("created", created).put("recoveryKey", recoveryKey);
-    json.array("ssh");
-    for (Login login : logins) {
-      json.object()
-          .put("destination", login.to().address().toString())
-          .put("fingerprint", login.fingerprint())
-          .put("error", login.error())
-          .put("init", login.to().creation())
-          .put("authorizedKeys", login.authorizedKey())
-          .endObject();
-    }
-    json.endArray().endObject();
-  }
-
   public void text(TextOutput text) throws IOException {
     text.line(
         MessageLine.of(
@@ -76,7 +60,8 @@ public record SetupReport(
     if (recoveryKey != null) {
       text.line().line("Recovery key (shown only once):").line("  " + recoveryKey);
       text.line(
-          "Keep it away from this host. If the host is lost, only this key opens the store or a mirror.");
+          "Keep it away from this host. If the host is lost, only this key opens the store or a"
+              + " mirror.");
     }
     for (Login login : logins) {
       text.line().line(login.to().address().toString());
@@ -93,6 +78,42 @@ public record SetupReport(
       if (login.error() != null) {
         text.line("  Error: " + MessageLine.of(login.error()));
       }
+    }
+  }
+
+  /// @param changed the keys whose values have changed
+  /// @param created a new store. The document is printed even if a later step fails
+  /// @param recoveryKey its recovery key, if it is encrypted
+  /// @param ssh each `ssh://` destination of `push`
+  private record NightlySetJson(
+      List<String> changed,
+      @Nullable String created,
+      @Nullable String recoveryKey,
+      List<NightlySshJson> ssh) {}
+
+  public Record json() {
+    return new NightlySetJson(
+        changed, created, recoveryKey, logins.stream().map(NightlySshJson::of).toList());
+  }
+
+  /// @param destination the URL
+  /// @param fingerprint of a host key that has yet to be accepted
+  /// @param error why one of the two keys is unavailable
+  /// @param init the command that creates the store on its host
+  /// @param authorizedKeys the line that gives this host append-only access
+  record NightlySshJson(
+      String destination,
+      @Nullable String fingerprint,
+      @Nullable String error,
+      String init,
+      @Nullable String authorizedKeys) {
+    static NightlySshJson of(Login login) {
+      return new NightlySshJson(
+          login.to().address().toString(),
+          login.fingerprint(),
+          login.error(),
+          login.to().creation(),
+          login.authorizedKey());
     }
   }
 }

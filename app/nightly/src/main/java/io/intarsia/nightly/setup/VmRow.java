@@ -2,14 +2,11 @@ package io.intarsia.nightly.setup;
 
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
-import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupStatus;
-import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.time.Instant;
@@ -45,7 +42,7 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
         .print(text, points);
   }
 
-  private Optional<Instant> goodTime() {
+  Optional<Instant> goodTime() {
     return Optional.ofNullable(vm.status())
         .map(BackupStatus::lastGood)
         .map(BackupStatus.GoodBackup::time);
@@ -63,56 +60,5 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
       case DELETED -> "not on this host any more";
       case RETIRED -> "retired";
     };
-  }
-
-  /**
-   * @param hasStore false if the store is away or being recovered, so that no remedy applies
-   */
-  void json(JsonOutput json, Actions actions, List<Destination> copies, boolean hasStore) {
-    BackupStatus status = vm.status();
-    BackupStatus.BackupError error = status != null && status.failed() ? status.lastError() : null;
-    json.object()
-        .put("vm", vm.name())
-        .put("uuid", vm.uuid())
-        .put("defined", vm.isDefined())
-        .put("running", vm.host().presence() == VmLife.Presence.RUNNING)
-        .put("skip", vm.host().isSkipped())
-        .put("host", status == null ? null : status.host())
-        .put("stage", BackupCheck.text(vm.stage()))
-        .put("state", BackupCheck.text(vm.state()))
-        .put("goodTime", goodTime().map(Instant::toString).orElse(null))
-        .put("error", error == null ? null : error.text())
-        .put("warnings", status == null ? List.of() : status.warnings());
-    json.putGaps(status == null ? List.of() : status.gaps());
-    json.put("attention", hasStore && vm.needsAttention())
-        .put("advice", hasStore ? Actions.advice(vm) : null)
-        .array("actions", hasStore ? actions.of(vm) : List.of(), Actions.Action::json)
-        .put("pointCount", pointCount)
-        .array("points", points, (out, point) -> point(out, point, copies))
-        .array("deleted", deleted, (out, point) -> point(out, point, List.of()))
-        .endObject();
-  }
-
-  private void point(JsonOutput json, VersionSummary version, List<Destination> copies) {
-    String message = Objects.requireNonNullElse(version.message(), "");
-    json.object()
-        .put("version", version.image() + "@" + version.version())
-        .put("time", version.created())
-        .put("message", message)
-        .put(
-            "comment",
-            BackupDescription.parse(message).map(BackupDescription::comment).orElse(message))
-        .put("consistency", BackupDescription.consistencyKey(version))
-        .put("virtualBytes", version.virtualBytes())
-        .put("storedBytes", version.storedBytes())
-        .put("protected", version.isProtected())
-        .put(
-            "offsite",
-            copies.stream().filter(copy -> copy.has(version)).map(Destination::name).toList())
-        .put("removed", version.removed())
-        .put("damaged", version.lost() > 0)
-        .put("manual", BackupDescription.isManualBackup(version))
-        .put("safety", SafetyImage.isNamed(version.image()))
-        .endObject();
   }
 }

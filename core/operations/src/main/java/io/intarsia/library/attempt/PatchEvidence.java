@@ -25,10 +25,8 @@ public record PatchEvidence(
   /** The most characters that are kept of each log. */
   public static final int MAX_LOG_CHARS = 2 << 20;
 
-  /**
-   * @param from null if it was added
-   * @param to null if it was removed
-   */
+  /// @param from its earlier version; null if it was not installed
+  /// @param to its later version; likewise
   public record ChangedPackage(String name, @Nullable String from, @Nullable String to) {}
 
   /**

@@ -3,12 +3,11 @@ package io.intarsia.library.backup;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.library.checkin.plan.TooLargeException;
 
-/**
- * A partition or volume that a backup holds only as blocks, so that single files cannot be read.
- *
- * @param partition its name in paths, such as {@code d1/p2}
- * @param filesystem its type, as {@code blkid} names it
- */
+/// A partition or volume that a backup holds only as blocks, so that single files cannot be read.
+///
+/// @param partition the partition or volume, as named in paths
+/// @param filesystem its type, such as `ext4` or `crypto_LUKS`
+/// @param problem why its files were not listed
 public record MissingListing(String partition, String filesystem, String problem) {
   /** The warning about a version such as {@code web@3}, with the remedy. */
   public String warning(String version) {

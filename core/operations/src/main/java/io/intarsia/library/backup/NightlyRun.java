@@ -76,10 +76,9 @@ public record NightlyRun(
     }
   }
 
-  /**
-   * @param name the key in nightly.toml, such as {@code keep-daily} or {@code vm.db.freeze}
-   * @param source its file and line, its variable, or {@code default}
-   */
+  /// @param name the key in `nightly.toml`, such as `keep-daily` or `vm.db.freeze`
+  /// @param value `(hidden)` if it may contain a credential
+  /// @param source `FILE:LINE`, a variable, an option, `config.toml` or `default`
   public record Setting(String name, String value, String source) {
     /** The source of a setting that the user has not set. */
     public static final String DEFAULT = "default";

@@ -33,8 +33,8 @@ public record MirrorStatus(
     FAILED
   }
 
-  /**
-   * @param message the reason for the result; empty if that is {@code OK}
-   */
+  /// @param result `ok`, `repaired`, `damaged` or `failed`; see [Backup
+  ///   states](monitoring.md#backup-states)
+  /// @param message the reason; empty if the result is `ok`
   public record Run(Instant time, Result result, String message) {}
 }

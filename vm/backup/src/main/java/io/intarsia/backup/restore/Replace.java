@@ -74,6 +74,7 @@ public record Replace(
       String undo,
       List<Gap> gaps) {}
 
+  /// @param writtenBytes what this run wrote, including zeros
   public record Disk(String target, Path path, long writtenBytes) {}
 
   /**

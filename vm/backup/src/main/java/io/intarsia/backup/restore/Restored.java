@@ -28,12 +28,10 @@ public record Restored(
     boolean started,
     @Nullable String startError) {
 
-  /**
-   * What serves the live images.
-   *
-   * @param name {@code process 4711}, or a systemd unit
-   * @param stop the shell command that stops it
-   * @param start the shell command that starts it after a reboot; null if systemd does that
-   */
+  /// What serves the live images.
+  ///
+  /// @param name the systemd unit, or `process 4711`
+  /// @param stop shell command that stops it
+  /// @param start shell command that starts it after a reboot; null if systemd does that
   public record Server(String name, Path socket, String stop, @Nullable String start) {}
 }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 public final class EditCommand extends DiskServingCommand {
   private static final String END_OF_NAMES = "--";
@@ -40,9 +41,9 @@ public final class EditCommand extends DiskServingCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command. By default, the command runs on the host, with the"
-              + " mounted image as its working directory. Use relative paths for files in the image. With --all or"
-              + " --derived-from, omit the images.");
+          "The images to edit, then '--', then the command. By default, the command runs on the"
+              + " host, with the mounted image as its working directory. Use relative paths for"
+              + " files in the image. With --all or --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
       options(
           "--ssh-key",
@@ -58,64 +59,70 @@ public final class EditCommand extends DiskServingCommand {
           "--grow",
           "SIZE",
           text -> new NewSize(Sizes.parseLong(text.replaceFirst("^\\+", "")), text.startsWith("+")),
-          "Enlarge the disk, its last partition and the file system or root logical volume in it. SIZE is"
-              + " the new size (20G) or the amount to add (+5G).");
+          "Enlarge the disk, its last partition and the file system or root logical volume in it."
+              + " SIZE is the new size (20G) or the amount to add (+5G).");
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
-          "Run the command in a chroot, using the image's own programs. The command has /proc, /dev and a"
-              + " network, but nothing of the host. Services are not started.");
+          "Run the command in a chroot, using the image's own programs. The command has /proc, /dev"
+              + " and a network, but nothing of the host. Services are not started.");
   private final Argument<Boolean> noMount =
       flag(
           "--no-mount",
-          "Pass the disks to the command as raw files, instead of mounting their file systems. An argument {} or"
-              + " --OPTION={} is repeated for each disk, with its path. Use this for libguestfs tools, which can"
-              + " edit encrypted and Windows images.");
+          "Pass the disks to the command as raw files, instead of mounting their file systems. An"
+              + " argument {} or --OPTION={} is repeated for each disk, with its path. Use this for"
+              + " libguestfs tools, which can edit encrypted and Windows images.");
   private final Argument<String> part =
       option(
           "--part",
           "PART",
-          "Mount only this partition or volume, such as p1. If it is unclear which system boots, this chooses one, with the file systems in its fstab.");
+          "Mount only this partition or volume, such as p1. If it is unclear which system boots,"
+              + " this chooses one, with the file systems in its fstab.");
   private final Argument<String> target =
       option(
           "--as",
           "NAME",
           Converters::name,
-          "Store the result as a version of the image NAME, which is created if necessary. The edited image becomes"
-              + " its base image and stays unchanged. The new version does not include NAME's earlier changes; to keep"
-              + " them, edit NAME itself.");
+          "Store the result as a version of the image NAME, which is created if necessary. The"
+              + " edited image becomes its base image and stays unchanged. The new version does not"
+              + " include NAME's earlier changes; to keep them, edit NAME itself.");
   private final Argument<String> message =
       option(
           "--message",
           "TEXT",
-          "A message to store with the version. Default: the name of the program, and a hash of the command.");
+          "A message to store with the version. Default: the name of the program, and a hash of the"
+              + " command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
   private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Edit all images, except backups, and OpenStack snapshots whose owner has not asked for updates.");
+          "Edit all images, except backups, and OpenStack snapshots whose owner has not asked for"
+              + " updates.");
   private final Argument<ImageReference> derivedFrom =
       versionOption(
           "--derived-from", "Edit all images that are derived from NAME, directly or indirectly.");
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "Resume a failed edit of several images. COMMAND and --grow are not repeated on images whose newest version"
-              + " already has this edit's message. Keys and passwords are still set on those images.");
+          "Resume a failed edit of several images. COMMAND and --grow are not repeated on images"
+              + " whose newest version already has this edit's message. Keys and passwords are"
+              + " still set on those images.");
 
   public EditCommand(Intarsia program) {
     super(
         program,
         "Change an image without booting it, and store the result.",
-        "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
-            + " left unchanged.",
-        "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
-            + " With a server as the store, COMMAND runs on this host, and only the changes are sent.",
-        "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
-            + " keys and passwords are set afterwards.",
-        "The image is opened in a small VM, with all file systems in its fstab. This needs no root.");
+        "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails,"
+            + " the image is left unchanged.",
+        "If the image gains a version or its default changes meanwhile, the result does not become"
+            + " the default, and the exit status is 1. With a server as the store, COMMAND runs on"
+            + " this host, and only the changes are sent.",
+        "--grow, --ssh-key and --password work with or without a command. The disk grows before the"
+            + " command runs; keys and passwords are set afterwards.",
+        "The image is opened in a small VM, with all file systems in its fstab. This needs no"
+            + " root.");
     runsPrograms();
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
@@ -125,7 +132,8 @@ public final class EditCommand extends DiskServingCommand {
         "intarsia edit debian --as web --chroot -- apt-get install -y nginx",
         "intarsia edit web db mail -- cp /tmp/ca.crt usr/local/share/ca-certificates/",
         "intarsia edit debian --no-mount -- virt-customize --format=raw --add={} --hostname web",
-        "intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
+        "intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y"
+            + " telnetd");
   }
 
   /** The index of the command's first word among the positional arguments. */
@@ -311,7 +319,7 @@ public final class EditCommand extends DiskServingCommand {
           outcome -> {
             status[0] = Math.max(status[0], ExitStatus.of(outcome.result()));
             if (program.json()) {
-              json(json, outcome);
+              json.add(EditedJson.of(outcome));
             } else {
               printOutcome(outcome);
             }
@@ -328,19 +336,9 @@ public final class EditCommand extends DiskServingCommand {
         failed
             + " of "
             + images.size()
-            + " images failed and were left unchanged; run the command again with --retry to edit only those");
+            + " images failed and were left unchanged; run the command again with --retry to edit"
+            + " only those");
     return Math.max(status[0], ExitStatus.FAILED);
-  }
-
-  private static void json(JsonOutput json, EditOutcome outcome) {
-    CheckInResult result = outcome.result();
-    json.object()
-        .put("image", outcome.image())
-        .putOptional("version", result == null ? null : (long) result.version())
-        .put("id", result == null ? null : result.id())
-        .putOptional("storedBytes", result == null ? null : result.storedBytes())
-        .put("problem", outcome.problem())
-        .endObject();
   }
 
   private void printOutcome(EditOutcome outcome) throws IOException {
@@ -362,6 +360,25 @@ public final class EditCommand extends DiskServingCommand {
     }
     try (TextOutput text = report(outcome.problem() == null)) {
       text.line(what);
+    }
+  }
+
+  /// @param version the new version; null if the command failed or changed nothing
+  /// @param problem why the image was not changed
+  record EditedJson(
+      String image,
+      @Nullable Long version,
+      @Nullable String id,
+      @Nullable Long storedBytes,
+      @Nullable String problem) {
+    static EditedJson of(EditOutcome outcome) {
+      CheckInResult result = outcome.result();
+      return new EditedJson(
+          outcome.image(),
+          result == null ? null : (long) result.version(),
+          result == null ? null : result.id(),
+          result == null ? null : result.storedBytes(),
+          outcome.problem());
     }
   }
 }

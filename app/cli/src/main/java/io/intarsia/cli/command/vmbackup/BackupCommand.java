@@ -317,7 +317,7 @@ public final class BackupCommand extends LibraryCommand {
 
   private void print(List<BackupOutcome> outcomes, @Nullable GcResult gc) throws IOException {
     printIfJson(
-        json -> json.array(outcomes, (out, each) -> BackupReport.json(out, each, unmatched)));
+        () -> outcomes.stream().map(each -> BackupReport.BackupJson.of(each, unmatched)).toList());
     if (gc != null && !program.json()) {
       try (TextOutput text = text()) {
         GcReport.text(text, gc);

@@ -4,7 +4,7 @@ import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.catalog.Gap;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -12,55 +12,16 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.plan.FullListing;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Prints what {@code backup} did with one VM. */
 final class BackupReport {
   private static final int WIDTH = 9;
 
   private BackupReport() {}
-
-  /**
-   * @param general warnings about the whole run, for which the JSON list has no other place
-   */
-  static void json(JsonOutput json, BackupOutcome outcome, List<String> general) {
-    BackupResult result = outcome.result();
-    CheckInResult version = result == null ? null : result.version();
-    json.object()
-        .put("vm", outcome.vm().name())
-        .put("uuid", outcome.vm().uuid())
-        .put("image", outcome.image())
-        .putOptional("version", version == null ? null : (long) version.version())
-        .put("consistency", result == null ? null : result.consistency().key())
-        .put("storedBytes", version == null ? 0 : version.storedBytes())
-        .putSeconds("seconds", version == null ? 0 : version.seconds())
-        .array("disks");
-    for (BackupResult.Disk disk : result == null ? List.<BackupResult.Disk>of() : result.disks()) {
-      json.object()
-          .put("target", disk.target())
-          .put("virtualBytes", disk.sizeBytes())
-          .put("readBytes", disk.readBytes())
-          .put("whyInFull", disk.whyInFull())
-          .put("droppedBytes", disk.droppedBytes())
-          .endObject();
-    }
-    json.endArray().array("fullListings");
-    for (FullListing listing : version == null ? List.<FullListing>of() : version.fullListings()) {
-      json.object()
-          .put("place", listing.place())
-          .put("filesystem", listing.filesystem())
-          .put("reason", listing.reason().key())
-          .put("description", listing.reason().description())
-          .endObject();
-    }
-    json.endArray().array("removed");
-    outcome.removed().forEach(json::add);
-    json.endArray().put("error", outcome.error()).array("warnings");
-    general.forEach(json::add);
-    outcome.warnings().forEach(json::add);
-    json.endArray().putGaps(outcome.gaps());
-    json.endObject();
-  }
 
   static void text(TextOutput text, BackupOutcome outcome) throws IOException {
     BackupResult result = outcome.result();
@@ -115,6 +76,82 @@ final class BackupReport {
           outcome.removed().stream()
               .map(each -> outcome.image() + "@" + each)
               .collect(Collectors.joining(" ")));
+    }
+  }
+
+  /// @param version the new version; null if the backup failed or the VM has no disk
+  /// @param consistency `off` (the VM was stopped), `frozen` (by the guest agent) or `crash`
+  ///   (crash-consistent)
+  /// @param seconds duration of the check-in
+  /// @param disks in the version's disk order
+  /// @param fullListings the file systems whose files were all listed, not just the changed ones
+  /// @param removed versions removed by the `--keep` options
+  /// @param error why the backup failed; if `version` is set, what failed after it was stored
+  /// @param warnings such as why the VM was skipped
+  record BackupJson(
+      String vm,
+      String uuid,
+      String image,
+      @Nullable Long version,
+      @Nullable String consistency,
+      long storedBytes,
+      double seconds,
+      List<BackupDiskJson> disks,
+      List<FullListingJson> fullListings,
+      List<Integer> removed,
+      @Nullable String error,
+      List<String> warnings,
+      Optional<List<Gap>> gaps) {
+    /**
+     * @param general warnings about the whole run, for which the list has no other place
+     */
+    static BackupJson of(BackupOutcome outcome, List<String> general) {
+      BackupResult result = outcome.result();
+      CheckInResult version = result == null ? null : result.version();
+      return new BackupJson(
+          outcome.vm().name(),
+          outcome.vm().uuid(),
+          outcome.image(),
+          version == null ? null : (long) version.version(),
+          result == null ? null : result.consistency().key(),
+          version == null ? 0 : version.storedBytes(),
+          version == null ? 0 : version.seconds(),
+          result == null ? List.of() : result.disks().stream().map(BackupDiskJson::of).toList(),
+          version == null
+              ? List.of()
+              : version.fullListings().stream().map(FullListingJson::of).toList(),
+          outcome.removed(),
+          outcome.error(),
+          Stream.concat(general.stream(), outcome.warnings().stream()).toList(),
+          JsonKeys.unlessEmpty(outcome.gaps()));
+    }
+  }
+
+  /// @param whyInFull why the disk was read in full; null for an incremental backup
+  /// @param droppedBytes the size of the swap space and page files that `--drop` left out
+  record BackupDiskJson(
+      String target,
+      long virtualBytes,
+      long readBytes,
+      @Nullable String whyInFull,
+      long droppedBytes) {
+    static BackupDiskJson of(BackupResult.Disk disk) {
+      return new BackupDiskJson(
+          disk.target(), disk.sizeBytes(), disk.readBytes(), disk.whyInFull(), disk.droppedBytes());
+    }
+  }
+
+  /// @param place its name in paths
+  /// @param filesystem its type
+  /// @param reason one of [these keys](../internals/deduplication.md#full-listings)
+  /// @param description the reason in words
+  record FullListingJson(String place, String filesystem, String reason, String description) {
+    static FullListingJson of(FullListing listing) {
+      return new FullListingJson(
+          listing.place(),
+          listing.filesystem(),
+          listing.reason().key(),
+          listing.reason().description());
     }
   }
 }

@@ -10,7 +10,7 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
-import io.intarsia.command.report.NightlyRunReport;
+import io.intarsia.command.report.NightlyRunReport.NightlyRunJson;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.ProgressJson;
@@ -405,7 +405,7 @@ public final class NightlyCommand extends Subcommand {
 
   private int print(NightlyJob.Result result) throws IOException {
     program.gaps().addAll(result.gaps());
-    printIfJson(json -> NightlyRunReport.json(json, result.run()));
+    printIfJson(() -> NightlyRunJson.of(result.run()));
     if (program.hasJsonProgress() && result.status() != ExitStatus.DONE) {
       new ProgressJson(program.streams().err())
           .errorSummary(

@@ -206,7 +206,7 @@ public final class RestoreCommand extends LibraryCommand {
         preview = RestorePreview.of(restore(library, virsh).plan(request), request);
       }
     } catch (IOException e) {
-      printIfJson(json -> RestorePreview.refusal(json, replace.get(), Failure.of(e).message()));
+      printIfJson(() -> RestorePreview.refusal(replace.get(), Failure.of(e).message()));
       throw e;
     }
     printResult(preview::json, preview::text);
@@ -251,7 +251,9 @@ public final class RestoreCommand extends LibraryCommand {
     Replace.Result result =
         rollback(library, virsh).run(backup.get(), program.streams().environment());
     program.gaps().addAll(result.gaps());
-    printResult(json -> RestoreReport.json(result, json), text -> RestoreReport.text(result, text));
+    printResult(
+        () -> RestoreReport.RestoreReplaceJson.of(result),
+        text -> RestoreReport.text(result, text));
     return ExitStatus.DONE;
   }
 

@@ -4,27 +4,25 @@ import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restore;
 import io.intarsia.backup.restore.RestoreRequest;
 import io.intarsia.backup.restore.definition.DiskSource;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What {@code intarsia restore --dry-run} prints.
- *
- * @param details writes the JSON keys that depend on the kind of restore
- */
+/** What {@code intarsia restore --dry-run} prints. */
 record RestorePreview(
     boolean replace,
     ImageReference version,
     String vm,
     List<String> sentences,
-    Consumer<JsonOutput> details) {
+    Optional<NewVmKeys> newVm,
+    List<PlannedDiskJson> disks) {
   static RestorePreview of(Restore.Plan plan, RestoreRequest request) {
     String vm = plan.identity().name();
     List<String> lines = new ArrayList<>();
@@ -56,11 +54,8 @@ record RestorePreview(
         plan.version(),
         vm,
         lines,
-        json -> {
-          json.put("besideOriginal", plan.identity().besideOriginal());
-          json.put("suggestedDirectory", plan.suggestedDirectory().toString());
-          RestoreReport.disks(plan.disks(), json);
-        });
+        Optional.of(new NewVmKeys(plan.identity().besideOriginal(), plan.suggestedDirectory())),
+        RestoreReport.RestoredDiskJson.of(plan.disks()).stream().map(PlannedDiskJson::of).toList());
   }
 
   static RestorePreview of(Replace.Plan plan, Replace.Options options) {
@@ -97,28 +92,10 @@ record RestorePreview(
         plan.version(),
         vm,
         lines,
-        json -> {
-          json.array("disks");
-          plan.disks()
-              .forEach((target, path) ->
-                  json.object()
-                      .put("target", target)
-                      .put("path", path.toString())
-                      .put("shared", plan.shared().contains(path))
-                      .endObject());
-          json.endArray();
-        });
-  }
-
-  static void refusal(JsonOutput json, boolean replace, String reason) {
-    json.object().put("dryRun", true).put("refusal", reason).put("replace", replace).endObject();
-  }
-
-  void json(JsonOutput json) {
-    json.object().put("dryRun", true).put("refusal", (String) null).put("replace", replace);
-    json.put("image", version.name()).put("version", Objects.requireNonNull(version.version()));
-    details.accept(json.put("vm", vm));
-    json.put("plan", sentences).endObject();
+        Optional.empty(),
+        plan.disks().entrySet().stream()
+            .map(disk -> PlannedDiskJson.of(disk.getKey(), disk.getValue(), plan))
+            .toList());
   }
 
   void text(TextOutput text) throws IOException {
@@ -127,4 +104,61 @@ record RestorePreview(
       text.line("  " + MessageLine.printable(sentence)); // the names come from the store
     }
   }
+
+  static Record refusal(boolean replace, String reason) {
+    return new RestorePlanJson(true, reason, replace, Optional.empty());
+  }
+
+  Record json() {
+    int number = Objects.requireNonNull(version.version());
+    return new RestorePlanJson(
+        true,
+        null,
+        replace,
+        Optional.of(new PlanKeys(version.name(), number, vm, newVm, disks, sentences)));
+  }
+
+  /// @param refusal why the restore would be refused
+  private record RestorePlanJson(
+      boolean dryRun, @Nullable String refusal, boolean replace, Optional<PlanKeys> planKeys) {}
+
+  /// @param vm the VM that would be created or rolled back
+  /// @param plan human-readable steps
+  private record PlanKeys(
+      String image,
+      int version,
+      String vm,
+      Optional<NewVmKeys> newVmKeys,
+      List<PlannedDiskJson> disks,
+      List<String> plan) {}
+
+  /// @param besideOriginal missing with `--replace`
+  /// @param suggestedDirectory for `--copy`: the directory of the original VM's first disk file, or
+  ///   else libvirt's default
+  record NewVmKeys(boolean besideOriginal, Path suggestedDirectory) {}
+
+  /// @param path with `--replace`: the disk to overwrite
+  /// @param shared with `--replace`: whether writing needs confirmation or `--yes`
+  record PlannedDiskJson(
+      String target,
+      Optional<CreatedKeys> createdKeys,
+      Optional<Path> path,
+      Optional<Boolean> shared) {
+    static PlannedDiskJson of(RestoreReport.RestoredDiskJson disk) {
+      return new PlannedDiskJson(
+          disk.target(),
+          Optional.of(new CreatedKeys(disk.file(), disk.live())),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    static PlannedDiskJson of(String target, Path path, Replace.Plan plan) {
+      return new PlannedDiskJson(
+          target, Optional.empty(), Optional.of(path), Optional.of(plan.shared().contains(path)));
+    }
+  }
+
+  /// @param file for a new VM: the file to create
+  /// @param live or the live image
+  record CreatedKeys(@Nullable Path file, @Nullable String live) {}
 }

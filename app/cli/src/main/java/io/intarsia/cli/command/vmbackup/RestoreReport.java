@@ -5,7 +5,6 @@ import io.intarsia.backup.restore.Restored;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.bytes.text.ShellQuoting;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -15,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code intarsia restore} prints.
@@ -23,44 +24,6 @@ import java.util.function.Supplier;
  * @param uri the libvirt connection
  */
 record RestoreReport(Restored restored, String uri) {
-
-  void json(JsonOutput json) {
-    Identity vm = restored.identity();
-    json.object()
-        .put("image", restored.version().name())
-        .put("version", Objects.requireNonNull(restored.version().version()))
-        .put("vm", vm.name())
-        .put("uuid", vm.uuid())
-        .put("besideOriginal", vm.besideOriginal())
-        .put("started", restored.started())
-        .put("startError", restored.startError())
-        .put("autostart", restored.autostart());
-    disks(restored.disks(), json);
-    Restored.Server server = restored.server();
-    if (server != null) {
-      json.object("server")
-          .put("name", server.name())
-          .put("socket", server.socket().toString())
-          .put("stop", server.stop())
-          .put("start", server.start())
-          .endObject();
-    }
-    json.put("disconnected", restored.definition().disconnectedMacs())
-        .put("granted", restored.definition().granted())
-        .put("notes", restored.definition().notes())
-        .endObject();
-  }
-
-  static void disks(Map<String, DiskSource> disks, JsonOutput json) {
-    json.array("disks");
-    disks.forEach((target, source) ->
-        json.object()
-            .put("target", target)
-            .put("file", source instanceof DiskSource.File file ? file.path().toString() : null)
-            .put("live", source instanceof DiskSource.Live live ? live.name() : null)
-            .endObject());
-    json.endArray();
-  }
 
   /**
    * @param store called only if there are live images
@@ -92,7 +55,8 @@ record RestoreReport(Restored restored, String uri) {
     restored.definition().notes().forEach(note -> lines.add("  " + note));
     if (!restored.definition().disconnectedMacs().isEmpty()) {
       lines.add(
-          "The VM's NICs are disconnected, because another VM may be using the same IP address. To connect them:");
+          "The VM's NICs are disconnected, because another VM may be using the same IP address. To"
+              + " connect them:");
       for (String mac : restored.definition().disconnectedMacs()) {
         String up = virsh("domif-setlink") + " " + mac + " up";
         lines.add("  " + (restored.started() ? up + "; " : "") + up + " --config");
@@ -105,19 +69,6 @@ record RestoreReport(Restored restored, String uri) {
     for (String line : lines) {
       text.line(MessageLine.printable(line)); // the names come from the store
     }
-  }
-
-  static void json(Replace.Result result, JsonOutput json) {
-    json.object().put("image", result.version().name());
-    json.put("version", Objects.requireNonNull(result.version().version()));
-    json.put("vm", result.vm().name()).put("uuid", result.vm().uuid());
-    json.put("safetyBackup", result.safetyBackup().isEmpty() ? null : result.safetyBackup());
-    json.array("disks");
-    for (Replace.Disk disk : result.disks()) {
-      json.object().put("target", disk.target()).put("path", disk.path().toString());
-      json.put("writtenBytes", disk.writtenBytes()).endObject();
-    }
-    json.endArray().endObject();
   }
 
   static void text(Replace.Result result, TextOutput text) throws IOException {
@@ -167,5 +118,77 @@ record RestoreReport(Restored restored, String uri) {
             ? restored.identity().uuid()
             : ShellQuoting.of(name);
     return "virsh -c " + ShellQuoting.of(uri) + " " + command + " " + vm;
+  }
+
+  /// @param besideOriginal whether the [original VM still
+  ///   exists](../guides/restore.md#beside-the-original)
+  /// @param server missing with `--copy`, and after `--move-to`
+  /// @param disconnected MAC addresses of the NICs that were disconnected
+  /// @param granted descriptions of the host resources that the VM uses
+  /// @param notes what was omitted or adapted
+  private record RestoreJson(
+      String image,
+      int version,
+      String vm,
+      String uuid,
+      boolean besideOriginal,
+      boolean started,
+      @Nullable String startError,
+      boolean autostart,
+      List<RestoredDiskJson> disks,
+      Optional<Restored.Server> server,
+      List<String> disconnected,
+      List<String> granted,
+      List<String> notes) {}
+
+  Record json() {
+    Identity vm = restored.identity();
+    return new RestoreJson(
+        restored.version().name(),
+        Objects.requireNonNull(restored.version().version()),
+        vm.name(),
+        vm.uuid(),
+        vm.besideOriginal(),
+        restored.started(),
+        restored.startError(),
+        restored.autostart(),
+        RestoredDiskJson.of(restored.disks()),
+        Optional.ofNullable(restored.server()),
+        restored.definition().disconnectedMacs(),
+        restored.definition().granted(),
+        restored.definition().notes());
+  }
+
+  /// @param file with `--copy`, and after `--move-to`
+  record RestoredDiskJson(String target, @Nullable Path file, @Nullable String live) {
+    static List<RestoredDiskJson> of(Map<String, DiskSource> disks) {
+      List<RestoredDiskJson> all = new ArrayList<>();
+      disks.forEach((target, source) ->
+          all.add(
+              new RestoredDiskJson(
+                  target,
+                  source instanceof DiskSource.File file ? file.path() : null,
+                  source instanceof DiskSource.Live live ? live.name() : null)));
+      return all;
+    }
+  }
+
+  /// @param safetyBackup the version that undoes the rollback, as `NAME@V`
+  record RestoreReplaceJson(
+      String image,
+      int version,
+      String vm,
+      String uuid,
+      @Nullable String safetyBackup,
+      List<Replace.Disk> disks) {
+    static RestoreReplaceJson of(Replace.Result result) {
+      return new RestoreReplaceJson(
+          result.version().name(),
+          Objects.requireNonNull(result.version().version()),
+          result.vm().name(),
+          result.vm().uuid(),
+          result.safetyBackup().isEmpty() ? null : result.safetyBackup(),
+          result.disks());
+    }
   }
 }

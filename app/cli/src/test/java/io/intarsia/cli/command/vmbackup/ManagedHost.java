@@ -12,7 +12,6 @@ import io.intarsia.nightly.setup.JobStatus;
 import io.intarsia.nightly.setup.Setup;
 import io.intarsia.nightly.setup.SetupRequest;
 import io.intarsia.store.StoreBackend;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -142,19 +140,15 @@ final class ManagedHost {
 
   JsonNode status(boolean isBrief, String... vms) throws IOException {
     NightlySettings settings = settings();
-    return parse(new JobStatus(settings, libvirt.with(settings), List.of(vms), isBrief)::json);
+    return parse(new JobStatus(settings, libvirt.with(settings), List.of(vms), isBrief).json());
   }
 
   JsonNode dryRun() throws IOException {
     NightlySettings settings = settings();
-    return parse(new DryRun(settings, libvirt.with(settings))::json);
+    return parse(new DryRun(settings, libvirt.with(settings)).json());
   }
 
-  private static JsonNode parse(Consumer<JsonOutput> report) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (JsonOutput json = new JsonOutput(out)) {
-      report.accept(json);
-    }
-    return JsonMapper.shared().readTree(out.toByteArray());
+  private static JsonNode parse(Record document) {
+    return JsonMapper.shared().readTree(JsonOutput.line(document));
   }
 }

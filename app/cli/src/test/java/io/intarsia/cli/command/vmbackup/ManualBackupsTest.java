@@ -11,7 +11,6 @@ import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.NightlySettings;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,11 +134,8 @@ class ManualBackupsTest {
     job(-2, 4);
     run(-1, 1, "backup", "web");
     NightlySettings settings = at(0, 4);
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (JsonOutput json = new JsonOutput(out)) {
-      new DryRun(settings, host.with(settings)).json(json);
-    }
-    assertThat(JsonMapper.shared().readTree(out.toByteArray()).at("/vms/0/removed"))
+    String plan = JsonOutput.line(new DryRun(settings, host.with(settings)).json());
+    assertThat(JsonMapper.shared().readTree(plan).at("/vms/0/removed"))
         .hasToString("[\"web@1\",\"web@2\"]");
     job(0, 4);
     assertThat(versions("store")).containsExactly(3, 4);
