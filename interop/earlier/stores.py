@@ -472,6 +472,37 @@ def rotated_layers(store):
     store.expect_live('vm')
 
 
+@fixture('18-evidence', '3fc575431')
+def evidence(store: Store) -> None:
+    shell("""set -e; mkdir -p tree/var/lib/dpkg advisories && touch tree/var/lib/dpkg/status
+        printf '%s\\n' ID=debian VERSION_ID=12 >tree/etc/os-release
+        for name in base updated app; do
+          cp -a tree $name && { [ $name = base ] || echo $name >$name/etc/$name; } && mke2fs -q -t ext4 -d $name $name.raw 8M
+        done""")
+    store('init', 'checkin base.raw base', 'checkin app.raw app --derived-from base', 'checkin updated.raw base')
+    store('patch app --no-boot --advisories advisories || true')  # the rebase succeeds, but the disk has no package manager
+    store.has('service/evidence/*')
+    store.expect('versions app --json', 'show app --attempts --json', 'show app --attempt latest --json')
+
+
+@fixture('18-journal', '3fc575431')
+def journal(store: Store) -> None:
+    """The host 'other' is lost with its overlay, so only the journal has its flushed writes."""
+    store.cluster()
+    store.init()
+    store('clone web@1 local --durability local')
+    store.options = '--store other.toml'
+    store('clone web@2 vm')
+    with store.running(f'node --nbd unix:{os.getcwd()}/nbd --listen 127.0.0.1:{free_port()}') as node:
+        # The first entry is in the database, and the second in the bucket.
+        steps = ['h.pwrite(bytes([1]) * 6144, 1032 << 10)', 'h.flush()', 'import os, random',
+                 'h.pwrite(random.Random(1).randbytes(520 << 10), 1100 << 10)', 'h.flush()', f'os.kill({node.pid}, 9)']
+        shell(f"/usr/bin/python3 -m nbd -u 'nbd+unix:///live/vm?socket=nbd' -c '{'; '.join(steps)}'")
+    shutil.rmtree('other')
+    store.options = '--store this.toml'
+    store.expect('log --json', 'takeover vm --force', 'commit vm from-vm', 'checkout from-vm OUT')
+
+
 def write(name, builds):
     commit, fill = FIXTURES[name]
     program = builds / commit / 'intarsia'
