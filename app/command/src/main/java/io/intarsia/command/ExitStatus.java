@@ -18,9 +18,6 @@ public final class ExitStatus {
   /** A boot test got no signal from the guest. */
   public static final int BOOT_UNKNOWN = 5;
 
-  /** {@code outdated --exit-code} could not read an image's base. */
-  public static final int BASE_UNKNOWN = 5;
-
   private ExitStatus() {}
 
   /** The status of a command that has stored a version, or none: 3 if the version is damaged. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param name what was left out, such as a partition, a disk or a package
  * @param reason a complete clause that names it, and says why
  * @param acceptance the option or line that accepts it
- * @param accepted whether the user has accepted it with {@code --allow-incomplete}
+ * @param accepted whether the user has accepted it
  */
 public record Gap(
     GapKind kind,
@@ -39,7 +39,8 @@ public record Gap(
     return new Gap(kind, image, version, name, reason, lineOrOption, accepted);
   }
 
-  Gap asAccepted() {
+  /** This gap, once the user has accepted it. */
+  public Gap asAccepted() {
     return new Gap(kind, image, version, name, reason, acceptance, true);
   }
 

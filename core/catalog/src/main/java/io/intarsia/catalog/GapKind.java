@@ -26,6 +26,27 @@ public enum GapKind {
 
   // Scans and updates
 
+  /** Advisories that are stale, missing or unreadable. */
+  FEED,
+  /** A distribution for which no advisories are published. */
+  NO_FEED,
+  /** A release that no longer gets advisories. */
+  END_OF_LIFE,
+  /** Packages that could not be compared with advisories for another reason. */
+  UNCHECKED_PACKAGES,
+  /** A package version, or a base, that came with a withdrawn release. */
+  WITHDRAWN,
+  /** A repository that could not be read. */
+  UNREACHABLE,
+  /** A package that did not get its update. */
+  KEPT_BACK,
+  /** A package whose update is only in a later version of a frozen repository. */
+  FROZEN,
+  /** A change of a base that a rebase did not apply, such as a new boot loader. */
+  BASE_CHANGE,
+  /** The source of a download, or a base, that was not checked for a newer version. */
+  UPSTREAM,
+
   // Backups and restores
 
   /** A disk that a backup lacks, or whose copy may be inconsistent. */

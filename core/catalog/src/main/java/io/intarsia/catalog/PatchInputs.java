@@ -12,15 +12,8 @@ package io.intarsia.catalog;
 public record PatchInputs(String attempt, String source, String changes, String options) {
   public PatchInputs {
     if (!attempt.matches("[0-9a-f]{16}")
-        || !(source + changes + options).matches("[0-9a-f]{0,256}")) {
+        || !(source + changes + options).matches("[0-9a-f]{0,1024}")) {
       throw new IllegalArgumentException("the inputs of an attempt are malformed");
     }
-  }
-
-  /** Whether another attempt has applied the same. */
-  public boolean repeats(PatchInputs other) {
-    return source.equals(other.source)
-        && changes.equals(other.changes)
-        && options.equals(other.options);
   }
 }

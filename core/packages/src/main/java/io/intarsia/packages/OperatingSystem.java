@@ -23,4 +23,10 @@ public record OperatingSystem(
   public OperatingSystem {
     kernels = List.copyOf(kernels);
   }
+
+  /** Its name in an ignore file, such as {@code centos:9}. */
+  public String releaseName() {
+    String text = release == null || release.isEmpty() ? id : id + ":" + release;
+    return text.replaceAll("^\\W|[^\\w.:+-]|:$|(?<=:exp):", "_");
+  }
 }

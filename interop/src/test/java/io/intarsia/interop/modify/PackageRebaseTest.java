@@ -78,7 +78,18 @@ class PackageRebaseTest {
             .get("packageConflicts")
             .valueStream()
             .anyMatch(each -> each.get("resolution").isNull());
-    assertThat(outcome.status()).isEqualTo(hasOpenConflict ? 1 : 0);
+    List<String> gaps =
+        report.path("gaps").valueStream().map(each -> each.get("name").asString()).toList();
+    assertThat(outcome.status()).isEqualTo(hasOpenConflict ? 1 : gaps.isEmpty() ? 0 : 5);
+    for (PackageHistory each : histories) {
+      if (each.isHeld()) {
+        assertThat(gaps).doesNotContain(each.name());
+      } else if (each.kind() == Kind.PLAIN) {
+        assertThat(gaps.contains(each.name()))
+            .as("%s in %s", each, report)
+            .isEqualTo(resolutions(report, each.name()).contains("ours"));
+      }
+    }
 
     Path result = directory.resolve("result.raw");
     cli.good("checkout", "web@2", result);

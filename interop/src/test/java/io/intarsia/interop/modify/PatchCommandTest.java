@@ -116,7 +116,8 @@ class PatchCommandTest {
   void savedOptionsServeAllImagesAndKeepAnotherUsersCommandOffTheHost() throws IOException {
     mirror.publish("app", "1");
     String finding =
-        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}' >srv/node_modules/demo/package.json";
+        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}'"
+            + " >srv/node_modules/demo/package.json";
     cli.good("checkin", mirror.disk("base", finding, "app_1"), "base");
     cli.good("checkin", Files.write(store.resolveSibling("data"), new byte[4096]), "data");
     cli.good("patch", "base", "--save", "--no-boot", "--reject-findings", "unknown");
@@ -149,7 +150,8 @@ class PatchCommandTest {
     }
     String packages = "ssl_1 linux-image-amd64_9 linux-image-6.1.0-9-amd64_9";
     String application =
-        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}' >srv/node_modules/demo/package.json";
+        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}'"
+            + " >srv/node_modules/demo/package.json";
     cli.good("checkin", mirror.disk("base", "", packages), "base");
     cli.good(
         "checkin",
@@ -209,8 +211,9 @@ class PatchCommandTest {
         "app");
     assertThat(patch(1, "app --no-boot", "rejected").at("/0/reason").asString())
         .isEqualTo(
-            "the update of agent failed: no licence; to leave it out, run 'intarsia edit app --test-boot --chroot -- apt-mark hold agent'"
-                + "; for the log, run 'intarsia show app --attempt latest'");
+            "the update of agent failed: no licence; to leave it out, run 'intarsia edit app"
+                + " --test-boot --chroot -- apt-mark hold agent'; for the log, run 'intarsia show"
+                + " app --attempt latest'");
     assertThat(cli.good("show", "app", "--attempt", "latest"))
         .asString()
         .contains("Unpacking plugin1", "no licence");
@@ -222,8 +225,8 @@ class PatchCommandTest {
     cli.good("checkin", mirror.disk("web", fills, "big_1"), "web", "--derived-from", "base");
     assertThat(patch(1, "base web --no-boot", "released", "rejected").at("/1/reason").asString())
         .isEqualTo(
-            "the update of big failed: the image's file system / is full; make room with 'intarsia edit web --grow +1G'"
-                + "; for the log, run 'intarsia show web --attempt latest'");
+            "the update of big failed: the image's file system / is full; make room with 'intarsia"
+                + " edit web --grow +1G'; for the log, run 'intarsia show web --attempt latest'");
   }
 
   @Test
@@ -240,7 +243,7 @@ class PatchCommandTest {
   }
 
   @Test
-  void aDistributionWithoutAFeedIsReleasedWithAWarning() {
+  void aDistributionWithoutAFeedIsReleasedWithAGap() {
     mirror.publish("app", "1");
     mirror.publish("app", "2");
     String mint = "printf 'ID=linuxmint\\nNAME=Mint\\nVERSION_ID=22\\n' >etc/os-release";
@@ -249,9 +252,14 @@ class PatchCommandTest {
         "patch mint --no-boot --reject-findings unknown --advisories %s --allow-address %s"
             .formatted(advisories, mirror.address());
     Cli.Outcome outcome = cli.run((Object[]) words.split(" ", -1));
-    assertThat(outcome.status()).as(outcome.err()).isZero();
-    assertThat(outcome.err()).contains("no feed exists");
+    assertThat(outcome.status()).as(outcome.err()).isEqualTo(5);
+    assertThat(outcome.err()).contains("no feed exists", "the line linuxmint:22");
     assertThat(AptMirror.installed(cli, "mint")).containsExactly("app 2");
+    assertThat(
+            patch(0, "mint --no-boot --allow-incomplete=linuxmint:22", "current")
+                .at("/0/gaps/0/kind")
+                .asString())
+        .isEqualTo("no-feed");
   }
 
   @Test

@@ -72,7 +72,8 @@ class RebuiltBaseTest {
     derive(
         PackageSystems.DPKG,
         base,
-        "echo mine >var/mail/queue; echo mine >var/lib/mysql/log; echo 'root:$y$mine:1::::::' >etc/shadow");
+        "echo mine >var/mail/queue; echo mine >var/lib/mysql/log; echo 'root:$y$mine:1::::::'"
+            + " >etc/shadow");
 
     assertThat(rebaseOnto(base)).contains("keeps its database in /var/lib/mysql");
     rebaseOnto(base);
@@ -128,7 +129,8 @@ class RebuiltBaseTest {
   @Test
   void generatesFilesWhoseInputsHaveChanged() {
     String base =
-        "debian 6.1 quiet; rm usr/sbin/ldconfig; program ldconfig 'echo both >/etc/ld.so.cache'; put etc/ld.so.cache $n\n";
+        "debian 6.1 quiet; rm usr/sbin/ldconfig; program ldconfig 'echo both >/etc/ld.so.cache';"
+            + " put etc/ld.so.cache $n\n";
     derive(PackageSystems.DPKG, base + "finish", "echo mine >etc/ld.so.cache");
 
     rebaseOnto(
@@ -143,10 +145,14 @@ class RebuiltBaseTest {
     assertThat(text("/boot/grub/i386-pc/normal.mod")).isEqualTo("2.12");
     assertThat(text("/boot/grub/i386-pc/core.img")).isEqualTo("installed");
 
+    build(base + "rm usr/sbin/grub-install; put boot/grub/i386-pc/normal.mod 2.14; finish");
+    Cli.Outcome left = cli.run("rebase", "web", "--onto", "base");
+    assertThat(left.status()).isEqualTo(5);
+    assertThat(left.err()).contains("has a newer GRUB than /boot/grub/i386-pc", "use --ours");
+    assertThat(cli.json("show", "web").get("version").asInt()).isEqualTo(3);
     assertThat(
-            rebaseOnto(
-                base + "rm usr/sbin/grub-install; put boot/grub/i386-pc/normal.mod 2.14; finish"))
-        .contains("has a newer GRUB than /boot/grub/i386-pc");
+            cli.json("rebase", "web@2", "--onto", "base", "--ours").at("/gaps/0/kind").asString())
+        .isEqualTo("base-change");
     assertThat(text("/boot/grub/i386-pc/normal.mod")).isEqualTo("2.12");
 
     build("debian 6.2 quiet; program update-initramfs 'exit 1'; finish");
@@ -156,7 +162,8 @@ class RebuiltBaseTest {
   @Test
   void updatesAnEfiSystemPartitionThatOnlyTheBuilderFills() {
     String unified =
-        "; mkdir boot/efi/EFI/tools; printf 'MZ\\0%s %s' $n $root >boot/efi/EFI/tools/rescue.efi; finish";
+        "; mkdir boot/efi/EFI/tools; printf 'MZ\\0%s %s' $n $root >boot/efi/EFI/tools/rescue.efi;"
+            + " finish";
     derive(
         PackageSystems.DPKG,
         "systemd_boot 6.1 quiet" + unified,
@@ -206,7 +213,8 @@ class RebuiltBaseTest {
     assertThat(names("/etc/lvm/backup")).containsExactly("vg-1");
 
     build(
-        "fedora 6.3 quiet; rm usr/sbin/lvm; sed -i \"1s,^[^ ]*,UUID=$root,\" etc/fstab; finish /boot");
+        "fedora 6.3 quiet; rm usr/sbin/lvm; sed -i \"1s,^[^ ]*,UUID=$root,\" etc/fstab; finish"
+            + " /boot");
     cli.refused("no longer has the LVM tools", "rebase", "web", "--onto", "base");
   }
 

@@ -23,7 +23,7 @@ public final class AdvisoryJson {
   public void print(JsonOutput json) {
     json.array();
     report.reported.forEach(each -> finding(json, each));
-    report.gaps.forEach(gap ->
+    report.rows.forEach(gap ->
         json.object()
             .put("advisory", "")
             .put("aliases", List.of())
@@ -38,6 +38,7 @@ public final class AdvisoryJson {
             .put("packages", gap.packages())
             .put("images", gap.images().stream().map(ImageReference::toString).toList())
             .put("notCompared", true)
+            .putGaps(gap.gaps())
             .endObject());
     json.endArray();
   }

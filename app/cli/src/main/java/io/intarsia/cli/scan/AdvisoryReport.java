@@ -1,6 +1,8 @@
 package io.intarsia.cli.scan;
 
 import io.intarsia.bytes.text.NameList;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.history.VersionSummary;
@@ -15,7 +17,6 @@ import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +24,11 @@ import java.util.stream.Stream;
 public final class AdvisoryReport {
   final List<VersionSummary> versions;
   final List<Finding> reported;
-  final List<Gap> gaps;
+  final List<GapRow> rows;
+
+  /** By {@code NAME@V}, or by the empty text for those that concern all versions. */
+  private final Map<String, List<Gap>> gapsByVersion;
+
   private final List<Finding> all;
   private final List<Feed> feeds;
   private final List<String> notes;
@@ -32,14 +37,19 @@ public final class AdvisoryReport {
   AdvisoryReport(
       List<VersionSummary> versions,
       List<Finding> all,
-      List<Gap> gaps,
+      List<GapRow> rows,
       List<Feed> feeds,
       List<String> notes,
       List<String> warnings) {
     this.versions = versions;
     this.all = all;
     this.reported = all.stream().filter(each -> !each.images.isEmpty()).toList();
-    this.gaps = gaps;
+    this.rows = rows;
+    this.gapsByVersion =
+        gaps().stream()
+            .collect(
+                Collectors.groupingBy(
+                    gap -> gap.version() == null ? "" : gap.image() + "@" + gap.version()));
     this.feeds = feeds;
     this.notes = notes;
     this.warnings = warnings;
@@ -69,12 +79,17 @@ public final class AdvisoryReport {
 
   /** Whether all packages were compared with all advisories. */
   public boolean isComplete() {
-    return gaps.isEmpty();
+    return rows.isEmpty();
   }
 
-  /** Whether the scan is complete, apart from the distributions for which no feed exists. */
-  public boolean passesGates() {
-    return gaps.stream().allMatch(Gap::isTolerated);
+  public List<Gap> gaps() {
+    return rows.stream().flatMap(row -> row.gaps().stream()).toList();
+  }
+
+  private List<Gap> gapsOf(int image) {
+    return Stream.of(versions.get(image).reference().toString(), "")
+        .flatMap(key -> gapsByVersion.getOrDefault(key, List.of()).stream())
+        .toList();
   }
 
   /** Lines that say what was suppressed, which feeds were read, and what no scan examines. */
@@ -128,21 +143,20 @@ public final class AdvisoryReport {
 
   /** Adds each version's counts, and the findings of those that are or may become the default. */
   public void addTo(ScanSummary summary) {
-    boolean hasAllFeeds = gaps.stream().allMatch(gap -> gap.file().isEmpty());
-    Set<ImageReference> incomplete =
-        gaps.stream().flatMap(gap -> gap.images().stream()).collect(Collectors.toSet());
     for (int i = 0; i < versions.size(); i++) {
       VersionSummary version = versions.get(i);
-      boolean isComplete = hasAllFeeds && !incomplete.contains(version.reference());
-      summary.add(version.reference(), counts(i, isComplete));
+      summary.add(version.reference(), counts(i));
       if (version.isDefault() || version.status().state().wasNeverReleased()) {
-        summary.add(outcome(i, isComplete));
+        summary.add(outcome(i));
+        summary.addGaps(version.reference(), gapsOf(i));
       }
     }
   }
 
   /** Includes what a filter has left out, unless the user has made an exception for it by name. */
-  VersionStatus.Scan counts(int image, boolean isComplete) {
+  VersionStatus.Scan counts(int image) {
+    boolean isComplete =
+        gapsOf(image).stream().allMatch(gap -> gap.kind() == GapKind.END_OF_LIFE && gap.accepted());
     int findings = 0;
     Map<Severity, Integer> fixable = new EnumMap<>(Severity.class);
     for (Finding each : all) {
@@ -163,7 +177,9 @@ public final class AdvisoryReport {
     return new VersionStatus.Scan(isComplete, findings, bySeverity, null);
   }
 
-  ScanOutcome outcome(int image, boolean isComplete) {
+  /** A release's end does not keep a scan from showing that a finding is gone. */
+  ScanOutcome outcome(int image) {
+    boolean isComplete = gapsOf(image).stream().allMatch(gap -> gap.kind() == GapKind.END_OF_LIFE);
     List<Finding> own = new ArrayList<>();
     List<Integer> suppressed = new ArrayList<>();
     for (Finding each : all) {
@@ -178,7 +194,7 @@ public final class AdvisoryReport {
         isComplete,
         own.size(),
         own.stream().map(Finding::example).distinct().limit(ScanOutcome.MAX_EXAMPLES).toList(),
-        own.stream().map(each -> each.mark).toList(),
+        Stream.concat(Stream.of(ScanOutcome.GRADED), own.stream().map(each -> each.mark)).toList(),
         suppressed);
   }
 }

@@ -1,5 +1,8 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.AcceptedGaps;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.Library;
@@ -8,10 +11,12 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OperatingSystem;
 import io.intarsia.packages.advisory.AdvisoryFiles;
 import io.intarsia.packages.advisory.Findings;
 import io.intarsia.packages.filter.Component;
 import io.intarsia.packages.filter.FindingFilter;
+import io.intarsia.packages.filter.IgnoreFile;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -21,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Compares versions and their bases with advisories. Serves one scan. */
 public final class AdvisoryScan {
@@ -28,15 +34,18 @@ public final class AdvisoryScan {
   private final Findings matcher;
   private final Advisories advisories;
   private final Shortening shortening;
+  private final AcceptedGaps accepted;
   private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
   private final Map<ImageReference, InstalledSoftware> software = new HashMap<>();
   private final Map<InstalledPackage, InstalledPackage> distinctPackages = new HashMap<>();
   private final Map<Ancestors.Base, BaseFindings> baseFindings = new HashMap<>();
-  private final Map<String, Gap> gaps = new LinkedHashMap<>();
+  private final Map<String, GapRow> rows = new LinkedHashMap<>();
   private final Map<String, List<ImageReference>> notes = new LinkedHashMap<>();
   private final Map<String, List<ImageReference>> warnings = new LinkedHashMap<>();
 
-  public AdvisoryScan(Library library, Advisories advisories, Shortening shortening) {
+  public AdvisoryScan(
+      Library library, Advisories advisories, AcceptedGaps accepted, Shortening shortening) {
+    this.accepted = accepted;
     this.library = library;
     this.advisories = advisories;
     this.shortening = shortening;
@@ -62,14 +71,17 @@ public final class AdvisoryScan {
     return report(List.of(version), List.of(List.of()), unexamined, filter);
   }
 
-  /** The feeds that are stale or missing for a version that was scanned. */
-  List<String> feedProblems(VersionSummary version) {
-    InstalledSoftware installed = softwareOf(version);
-    List<String> problems = new ArrayList<>(matcher.staleFeeds(installed, today));
-    for (String feed : matcher.missingFeeds(installed)) {
-      problems.add("the " + feed + " feed is missing; add it to --advisories");
-    }
-    return problems;
+  /** The feeds that are missing for a version that was scanned. */
+  List<Gap> missingFeeds(VersionSummary version) {
+    return accepted.mark(
+        matcher.missingFeeds(softwareOf(version)).stream()
+            .map(feed ->
+                gap(
+                    GapKind.FEED,
+                    version,
+                    feed,
+                    "the " + feed + " feed is missing; add it to --advisories"))
+            .toList());
   }
 
   private AdvisoryReport report(
@@ -80,13 +92,18 @@ public final class AdvisoryScan {
       throws IOException {
     List<AdvisoryFiles.Unread> unread =
         advisories.read(versions.stream().map(this::softwareOf).toList());
-    unexamined.forEach(part -> gap(part.message()).images().add(part.version()));
+    unexamined.forEach(part -> add(part.gap()));
     FindingTable table = new FindingTable(filter);
     for (int i = 0; i < versions.size(); i++) {
       compare(i, versions.get(i), bases.get(i), table, filter);
     }
-    List<Gap> allGaps = new ArrayList<>(gaps.values());
-    unread.forEach(file -> allGaps.add(new Gap(file.name(), file.reason(), false)));
+    List<GapRow> allGaps = new ArrayList<>(rows.values());
+    for (AdvisoryFiles.Unread file : unread) {
+      GapRow row = new GapRow(file.name(), file.reason());
+      Gap gap = Gap.of(GapKind.FEED, "", null, file.name(), file.name() + ": " + file.reason());
+      row.gaps().addAll(accepted.mark(List.of(gap)));
+      allGaps.add(row);
+    }
     List<String> allWarnings = new ArrayList<>(matcher.warnings());
     allWarnings.addAll(lines(warnings));
     allWarnings.addAll(filter.warnings());
@@ -146,7 +163,6 @@ public final class AdvisoryScan {
       List<Ancestors.Base> bases,
       FindingTable table,
       FindingFilter filter) {
-    ImageReference reference = version.reference();
     InstalledSoftware installed = softwareOf(version);
     Findings.Result result = matcher.of(installed, filter.ignored()::hasPath);
     List<BaseFindings> inherited =
@@ -157,15 +173,36 @@ public final class AdvisoryScan {
           Component component = new Component(version.image(), version.version(), installed, each);
           table.add(index, component, found, inherited, installed.isNonDefaultKernel(each));
         });
-    for (String reason : result.withoutFeed()) {
-      gaps.computeIfAbsent(reason, _ -> new Gap("", reason, true));
-      addWarning(version, "not checked: " + reason);
+    for (String reason : Stream.concat(result.gaps().stream(), result.ended().stream()).toList()) {
+      add(gapOf(version, result, reason, filter.ignored()));
     }
-    result.gaps().forEach(reason -> gap(reason).images().add(reference));
-    matcher.staleFeeds(installed, today).forEach(reason -> gap(reason).images().add(reference));
-    result.unchecked().forEach(each -> gap(each.reason()).add(each.software()));
+    matcher
+        .staleFeeds(installed, today)
+        .forEach((feed, reason) -> add(gap(GapKind.FEED, version, feed, reason)));
+    result.unchecked().forEach(each -> row(each.reason()).add(each.software()));
     result.notes().forEach(note -> addNote(version, note));
-    result.warnings().forEach(warning -> addWarning(version, warning));
+  }
+
+  /** A line of the ignore file accepts what concerns a whole system. */
+  private Gap gapOf(
+      VersionSummary version, Findings.Result result, String reason, IgnoreFile ignored) {
+    String name = result.names().get(reason);
+    if (name == null) {
+      return gap(GapKind.PACKAGE_DATABASE, version, GapKind.PACKAGE_DATABASE.word(), reason);
+    }
+    OperatingSystem system = softwareOf(version).system();
+    GapKind kind = GapKind.UNCHECKED_PACKAGES;
+    if (result.ended().contains(reason)) {
+      kind = GapKind.END_OF_LIFE;
+    } else if (result.withoutFeed().contains(reason)) {
+      kind = GapKind.NO_FEED;
+    } else if (system != null && name.equals(system.releaseName())) {
+      kind = GapKind.PACKAGE_DATABASE;
+    } else {
+      return gap(kind, version, name, reason);
+    }
+    Gap gap = gap(kind, version, name, reason).acceptedBy("the line " + name + " in --ignorefile");
+    return ignored.hasSystem(name) ? gap.asAccepted() : gap;
   }
 
   private BaseFindings findingsOf(Ancestors.Base base) {
@@ -181,8 +218,16 @@ public final class AdvisoryScan {
     return new BaseFindings(base, matcher.of(old), updated);
   }
 
-  private Gap gap(String reason) {
-    return gaps.computeIfAbsent(reason, _ -> new Gap("", reason, false));
+  private static Gap gap(GapKind kind, VersionSummary version, String name, String reason) {
+    return Gap.of(kind, version.image(), version.version(), name, reason);
+  }
+
+  private void add(Gap gap) {
+    row(gap.reason()).gaps().addAll(accepted.mark(List.of(gap)));
+  }
+
+  private GapRow row(String reason) {
+    return rows.computeIfAbsent(reason, _ -> new GapRow("", reason));
   }
 
   private void addNote(VersionSummary version, String text) {

@@ -40,7 +40,7 @@ public final class AdvisoryText {
     if (!report.isComplete()) {
       text.line();
     }
-    for (Gap gap : report.gaps) {
+    for (GapRow gap : report.rows) {
       for (String line : gap.lines(text.shortening())) {
         text.line(oneLine(line));
       }

@@ -53,7 +53,11 @@ final class Finding {
     this.installed = firstCopy.installed();
     this.firstCopy = firstCopy;
     this.advisory = advisory;
-    this.mark = ScanOutcome.mark(advisory.id() + " in " + installed.name());
+    this.mark =
+        ScanOutcome.mark(
+            advisory.id() + " in " + installed.name(),
+            advisory.severity(),
+            advisory.fixed() != null);
   }
 
   static String source(InstalledPackage each) {

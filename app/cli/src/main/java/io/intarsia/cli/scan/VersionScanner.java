@@ -1,5 +1,7 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.UnexaminedParts;
@@ -40,22 +42,17 @@ public final class VersionScanner implements Closeable {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
-    AdvisoryScan scan = new AdvisoryScan(library, advisories, Shortening.none());
+    AdvisoryScan scan =
+        new AdvisoryScan(library, advisories, program.gaps().accepted(), Shortening.none());
     AdvisoryReport report = scan.runWithoutBases(summary, unexamined, filter);
-    List<String> feedProblems = new ArrayList<>(scan.feedProblems(summary));
-    report.gaps.stream()
-        .filter(gap -> !gap.file().isEmpty())
-        .forEach(gap -> feedProblems.add(gap.file() + ": " + gap.reason()));
+    List<Gap> gaps = new ArrayList<>(scan.missingFeeds(summary));
+    gaps.addAll(report.gaps());
     return new VersionScan(
         report.reported.stream().map(VersionScanner::vulnerability).toList(),
-        report.gaps.stream()
-            .filter(gap -> !gap.isTolerated())
-            .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
-            .toList(),
-        feedProblems,
+        gaps,
         report.warnings(),
-        report.outcome(0, report.isComplete()),
-        report.counts(0, report.isComplete()));
+        report.outcome(0),
+        report.counts(0));
   }
 
   /** Like {@link #scan}, but an unavailable feed gives an incomplete scan without findings. */
@@ -67,12 +64,17 @@ public final class VersionScanner implements Closeable {
       if (!advisories.isOutage(e) || Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      List<String> problem = List.of(Failure.of(e).message());
+      Gap gap =
+          Gap.of(
+              GapKind.FEED,
+              version.name(),
+              version.version(),
+              "advisories",
+              Failure.of(e).message());
       var counts = new VersionStatus.Scan(false, 0, new VersionStatus.Fixable(0, 0, 0, 0, 0), null);
       return new VersionScan(
           List.of(),
-          problem,
-          problem,
+          program.gaps().accepted().mark(List.of(gap)),
           List.of(),
           ScanOutcome.of(version, false, List.of()),
           counts);

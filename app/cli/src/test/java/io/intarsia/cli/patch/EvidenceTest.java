@@ -4,6 +4,7 @@ import static io.intarsia.cli.patch.SimulatedOperations.BASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.PatchAttempt;
@@ -84,7 +85,12 @@ class EvidenceTest {
     var test = new PatchOption(PatchOption.Kind.TEST, List.of("check"));
     var options =
         new PatchOptions(
-            false, keepsDefault, false, true, ImageOptions.NONE.overriddenBy(List.of(test)));
+            false,
+            keepsDefault,
+            false,
+            true,
+            ImageOptions.NONE.overriddenBy(List.of(test)),
+            AcceptedGaps.NONE);
     return new PatchRun(through, new Family(through), world, options, _ -> {})
         .run(List.of(BASE), 1)
         .getFirst();

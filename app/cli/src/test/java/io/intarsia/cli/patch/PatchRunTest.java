@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.catalog.PatchAttempt;
@@ -66,7 +69,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PatchRunTest {
   private static final List<String> IMAGES = List.of(BASE, "web", "shop", "db");
   private static final PatchOptions DEFAULTS =
-      new PatchOptions(false, false, false, true, ImageOptions.NONE);
+      new PatchOptions(false, false, false, true, ImageOptions.NONE, AcceptedGaps.NONE);
 
   private final LibraryServices library;
   private final Path disk;
@@ -164,7 +167,7 @@ class PatchRunTest {
 
   private static PatchOptions with(Kind kind, String... values) {
     var given = ImageOptions.NONE.overriddenBy(List.of(PatchOption.of(kind, values)));
-    return new PatchOptions(false, false, false, true, given);
+    return new PatchOptions(false, false, false, true, given, AcceptedGaps.NONE);
   }
 
   private void save(String image, Kind kind, String... values) throws IOException {
@@ -186,7 +189,11 @@ class PatchRunTest {
     assertThat(world.booted).map(ImageReference::name).containsExactly(BASE, BASE, "db");
     assertThat(patchWithoutWork()).isEqualTo("current current current rejected");
     assertThat(patch(with(Kind.TEST), IMAGES)).isEqualTo("current current current rejected");
-    assertThat(patch(new PatchOptions(false, false, true, true, with(Kind.TEST).image()), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(
+                    false, false, true, true, with(Kind.TEST).image(), AcceptedGaps.NONE),
+                IMAGES))
         .isEqualTo("current current current released");
 
     publish("db");
@@ -280,7 +287,10 @@ class PatchRunTest {
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
     world.broken.clear();
-    assertThat(patch(new PatchOptions(false, false, true, true, ImageOptions.NONE), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(false, false, true, true, ImageOptions.NONE, AcceptedGaps.NONE),
+                IMAGES))
         .isEqualTo("current released released current");
     assertThat(status("web@1").problem()).isEmpty();
   }
@@ -370,11 +380,13 @@ class PatchRunTest {
     world.feedProblems = List.of("the feed is stale");
     publish("db");
     PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
-    assertThat(run.run(List.of("db"), 1))
-        .map(PatchOutcome::result)
-        .containsExactly(Result.RELEASED);
-    assertThat(run.hadFeedProblems()).isTrue();
-    assertThat(alerts()).singleElement().asString().contains("db@2", "is stale", "upgrading.md");
+    PatchOutcome outcome = run.run(List.of("db"), 1).getFirst();
+    assertThat(outcome.result()).isEqualTo(Result.RELEASED);
+    assertThat(outcome.gaps()).map(Gap::kind).containsExactly(GapKind.FEED);
+    assertThat(alerts())
+        .singleElement()
+        .asString()
+        .contains("db@2", "is stale", "--allow-incomplete=Debian");
 
     var gated = with(Kind.REJECT_FINDINGS, "HIGH");
     publish("db");
@@ -437,7 +449,9 @@ class PatchRunTest {
     assertThat(status("web").omissions()).containsExactly(new Omission(Cause.WITHDRAWN, "web 2"));
     assertThat(patchWithoutWork()).isEqualTo("current withdrawn withdrawn current");
 
-    patch(new PatchOptions(false, false, true, true, ImageOptions.NONE), List.of("web", "shop"));
+    patch(
+        new PatchOptions(false, false, true, true, ImageOptions.NONE, AcceptedGaps.NONE),
+        List.of("web", "shop"));
     assertThat(world.read(defaultOf("shop"))).containsEntry("web", 2);
     assertThat(patchWithoutWork()).isEqualTo("current current current current");
   }
@@ -480,6 +494,31 @@ class PatchRunTest {
     assertThat(patch(DEFAULTS, List.of("shop"))).isEqualTo("current");
     assertThat(status("db").omissions()).containsExactly(new Omission(Cause.KEPT_BACK, "db"));
     assertThat(alerts()).filteredOn(each -> each.kind() == Alert.Kind.PATCH).hasSize(2);
+    assertThat(alerts().toString()).contains("--allow-incomplete=mirror", "--allow-incomplete=db");
+
+    var accepting = AcceptedGaps.of(List.of("web:mirror", "db"));
+    assertThat(
+            patch(
+                new PatchOptions(false, false, false, true, ImageOptions.NONE, accepting), IMAGES))
+        .isEqualTo("current current current current");
+    assertThat(alerts()).noneMatch(each -> each.kind() == Alert.Kind.PATCH);
+  }
+
+  @Test
+  void whatARebaseLeavesOutIsAGapUnlessAnUpdateFollows() throws IOException {
+    world.rebaseGaps =
+        List.of(
+            Gap.of(GapKind.BASE_CHANGE, "db", null, "/boot/grub/i386-pc", "it is old"),
+            Gap.of(GapKind.KEPT_BACK, "db", null, "db", "it was downgraded"));
+    publish(BASE);
+    publish("db");
+    PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
+
+    PatchOutcome db = run.run(List.of(BASE, "db"), 1).getLast();
+
+    assertThat(db.result()).isEqualTo(Result.RELEASED);
+    assertThat(db.gaps()).map(Gap::kind).containsExactly(GapKind.BASE_CHANGE);
+    assertThat(alerts().toString()).contains("--allow-incomplete=/boot/grub/i386-pc");
   }
 
   @Test
@@ -544,12 +583,18 @@ class PatchRunTest {
     publish(BASE);
     publish("web");
     long records = library.log(null, null).getLast().record();
-    assertThat(patch(new PatchOptions(true, false, false, true, ImageOptions.NONE), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(true, false, false, true, ImageOptions.NONE, AcceptedGaps.NONE),
+                IMAGES))
         .isEqualTo("pending pending pending pending");
     library.describe("db", "next record");
     assertThat(library.log(null, null).getLast().record()).isEqualTo(records + 1);
 
-    assertThat(patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), IMAGES))
+    assertThat(
+            patch(
+                new PatchOptions(false, true, false, true, ImageOptions.NONE, AcceptedGaps.NONE),
+                IMAGES))
         .isEqualTo("candidate candidate candidate candidate");
     assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
     assertThat(patchWithoutWork()).isEqualTo("candidate candidate candidate candidate");
@@ -589,7 +634,7 @@ class PatchRunTest {
   void discardsOnlyTheUsersOwnUnusedCandidates() throws IOException {
     publish("db");
     publish("shop");
-    patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), IMAGES);
+    patch(new PatchOptions(false, true, false, true, ImageOptions.NONE, AcceptedGaps.NONE), IMAGES);
     world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
     world.store(
         CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")),
@@ -610,7 +655,9 @@ class PatchRunTest {
   @Test
   void aCandidateThatIsPublishedWhileItsRemovalWaitsForTheLockStays() throws Exception {
     publish("db");
-    patch(new PatchOptions(false, true, false, true, ImageOptions.NONE), List.of("db"));
+    patch(
+        new PatchOptions(false, true, false, true, ImageOptions.NONE, AcceptedGaps.NONE),
+        List.of("db"));
     ImageReference candidate = ImageReference.parse("db@2");
     var request = new PublishService.Request(candidate, true, 0, false);
     library.publishing().publish(request, Progress.none()); // the next one needs the lock only once

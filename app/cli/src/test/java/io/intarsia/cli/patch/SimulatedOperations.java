@@ -4,6 +4,8 @@ import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.catalog.VersionStatus;
@@ -81,6 +83,7 @@ final class SimulatedOperations implements PatchOperations {
 
   final List<ImageReference> booted = new ArrayList<>();
   List<String> feedProblems = List.of();
+  List<Gap> rebaseGaps = List.of();
   String chatter = "";
   int upstream = 1;
   int installations;
@@ -191,12 +194,17 @@ final class SimulatedOperations implements PatchOperations {
     theirs.remove(CLASH);
     theirs.keySet().removeIf(name -> packages.containsKey(HOLD + name));
     packages.putAll(theirs);
-    return new Rebased(candidate(version.name(), newBase, packages, step), conflicts);
+    return new Rebased(candidate(version.name(), newBase, packages, step), conflicts, rebaseGaps);
   }
 
   @Override
   public Set<String> packages(ImageReference version) throws IOException {
     return Set.copyOf(lines(read(version)));
+  }
+
+  @Override
+  public List<Gap> upstreamGaps(String image) {
+    return List.of();
   }
 
   @Override
@@ -284,8 +292,10 @@ final class SimulatedOperations implements PatchOperations {
                 new VersionScan.Vulnerability(
                     each, each.split(" ", 2)[0], Severity.LOW, true, each))
             .toList(),
-        feedProblems,
-        feedProblems,
+        feedProblems.stream()
+            .map(problem ->
+                Gap.of(GapKind.FEED, version.name(), version.version(), "Debian", problem))
+            .toList(),
         List.of(),
         ScanOutcome.of(version, true, found),
         counts);

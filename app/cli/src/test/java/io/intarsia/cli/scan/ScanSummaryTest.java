@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScanSummaryTest {
   @Test
   void reportsALargeScanToAServer(@TempDir Path home) throws IOException {
-    ScanSummary tally = new ScanSummary(List.of());
+    ScanSummary tally = new ScanSummary();
     List<String> findings = IntStream.range(0, 2500).mapToObj(i -> "finding " + i).toList();
     for (int i = 0; i < 100; i++) {
       tally.add(new ImageReference("image" + i, 1), findings, true);

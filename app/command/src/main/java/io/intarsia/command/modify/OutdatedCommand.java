@@ -1,5 +1,7 @@
 package io.intarsia.command.modify;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -31,11 +33,7 @@ public final class OutdatedCommand extends LibraryCommand {
 
   private final Argument<Integer> exitCode =
       option(
-          described(
-                  "--exit-code",
-                  "N",
-                  "Exit with status N if an image is listed, or with 5 if you cannot read the base"
-                      + " image of a NAME.")
+          described("--exit-code", "N", "Exit with status N if an image is listed.")
               .converters(Converters.number(0, 255, "an exit status from 0 to 255, such as 4"))
               .defaultValue("0"));
 
@@ -44,7 +42,8 @@ public final class OutdatedCommand extends LibraryCommand {
         program,
         "List images whose base image has a newer version.",
         "Use 'intarsia rebase' to apply the base image's updates to these images. In a chain of"
-            + " images, an image waits until its own base has been rebased.",
+            + " images, an image waits until its own base has been rebased."
+            + " The exit status is 5 if you cannot read the base image of a NAME.",
         "An image is also listed if it contains a withdrawn version: one whose image has gone back"
             + " to an older default version.");
     withoutOtherStoreWarning();
@@ -67,17 +66,13 @@ public final class OutdatedCommand extends LibraryCommand {
         library.outdated().stream()
             .filter(each -> names.get().isEmpty() || names.get().contains(each.image()))
             .toList();
-    printResult(() -> outdated, text -> text(text, outdated));
-    boolean isUnknown = false;
     for (String name : names.get()) {
       if (outdated.stream().noneMatch(each -> each.image().equals(name))) {
-        isUnknown |= warnOfHiddenBases(library, name);
+        reportHiddenBases(library, name);
       }
     }
-    if (!outdated.isEmpty()) {
-      return exitCode.get();
-    }
-    return isUnknown && exitCode.get() != 0 ? ExitStatus.BASE_UNKNOWN : ExitStatus.DONE;
+    printResult(() -> outdated, text -> text(text, outdated));
+    return outdated.isEmpty() ? ExitStatus.DONE : exitCode.get();
   }
 
   private int listUnbootable(LibraryServices library) throws IOException {
@@ -102,19 +97,22 @@ public final class OutdatedCommand extends LibraryCommand {
     return found.isEmpty() ? ExitStatus.DONE : exitCode.get();
   }
 
-  /** Returns true if the image has a base, but nothing to compare it with is readable. */
-  private boolean warnOfHiddenBases(LibraryServices library, String name) throws IOException {
+  /** It is a gap if the image has a base, but nothing to compare it with is readable. */
+  private void reportHiddenBases(LibraryServices library, String name) throws IOException {
     ImageReference image = new ImageReference(name, null);
     if (library.provenance(image).isVisible()) {
-      return false;
+      return;
     }
-    program.note(
+    String reason =
         "'"
             + name
             + "' is derived from an image that you cannot read, so its updates and withdrawn"
             + " versions were not checked; ask for read permission, or use a token that includes"
-            + " it");
-    return library.ancestors(image).stream().allMatch(each -> each.image().equals(name));
+            + " it";
+    program.note(reason);
+    if (library.ancestors(image).stream().allMatch(each -> each.image().equals(name))) {
+      program.gaps().addShown(List.of(Gap.of(GapKind.UPSTREAM, name, null, "base", reason)));
+    }
   }
 
   private static void text(TextOutput text, List<OutdatedImage> outdated) throws IOException {

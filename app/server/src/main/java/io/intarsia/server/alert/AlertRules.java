@@ -328,10 +328,11 @@ public final class AlertRules {
           Kind.SCAN,
           found.key(),
           found.image() + "@" + found.version(),
-          "was not scanned completely: %s (%s)."
-              .formatted(String.join("; ", found.examples()), ScanFindings.FEED_REMEDY),
+          "was not checked completely: "
+              + String.join("; ", found.examples())
+              + (found.count() > found.examples().size() ? "; and more." : "."),
           List.of("findings", found.image()),
-          "intarsia patch " + found.image());
+          "intarsia scan " + found.image());
     }
     boolean isOne = found.count() == 1;
     String what =

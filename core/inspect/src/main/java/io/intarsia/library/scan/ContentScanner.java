@@ -12,7 +12,7 @@ public interface ContentScanner {
 
   /**
    * Identifies the rule set, such as the date of the signatures. Results from earlier rule sets are
-   * not reused.
+   * not reused. If it is empty, the rules may have changed at any time, so every file is scanned.
    */
   String rules();
 

@@ -1,5 +1,7 @@
 package io.intarsia.library.scan;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.coverage.StoredCoverage;
 import io.intarsia.library.derived.DerivedFacts;
@@ -33,8 +35,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Runs a scanner on the contents of versions. Results are cached by content, so identical files are
- * scanned only once across all versions.
+ * Runs a scanner on the contents of versions. Identical files are scanned only once, and their
+ * results are cached if the scanner identifies its rules.
  */
 public final class ScanContents {
   private static final int BATCH_FILES = 1000;
@@ -47,7 +49,8 @@ public final class ScanContents {
   private final DerivedFacts facts;
   private final String kinds;
   private final String kind;
-  private final List<String> notes = new ArrayList<>();
+  private final boolean cachesResults;
+  private final List<Gap> gaps = new ArrayList<>();
 
   /** The findings by content. */
   private final Map<Fingerprint, String> findings = new HashMap<>();
@@ -63,6 +66,7 @@ public final class ScanContents {
     this.facts = workspace.facts();
     this.kinds = "scan-" + digest(scanner.name());
     this.kind = kinds + digest(scanner.rules());
+    this.cachesResults = !scanner.rules().isEmpty();
   }
 
   /**
@@ -86,9 +90,16 @@ public final class ScanContents {
     for (VersionFinder.Found each : found) {
       IndexedVersion version = index.version(each.manifest());
       if (version == null || version.roots().isEmpty()) {
-        notes.add(each.name() + " was not scanned: no supported file system was found");
+        ImageReference name = ImageReference.parse(each.name());
+        gaps.add(
+            Gap.of(
+                GapKind.PARTITION,
+                name.name(),
+                name.version(),
+                "disk",
+                "no supported file system was found"));
       }
-      StoredCoverage.of(workspace, each).forEach(part -> notes.add(part.text()));
+      StoredCoverage.of(workspace, each).forEach(part -> gaps.add(part.gap()));
     }
     BitSet files = index.entries(found.stream().map(VersionFinder.Found::manifest).toList());
     FingerprintSet contents = new FingerprintSet();
@@ -99,7 +110,7 @@ public final class ScanContents {
       DirectoryEntry file = index.entry(i);
       Fingerprint content = file.content().fingerprint();
       if (file.type() == FileType.FILE && content != null && contents.add(content)) {
-        byte[] known = facts.find(content, kind);
+        byte[] known = cachesResults ? facts.find(content, kind) : null;
         if (known == null) {
           unknown.set(i);
           bytes += file.size();
@@ -111,7 +122,8 @@ public final class ScanContents {
       }
     }
     if (unreadable > 0) {
-      notes.add("unreadable files that were not scanned: " + unreadable);
+      String reason = "unreadable files that were not scanned: " + unreadable;
+      gaps.add(Gap.of(GapKind.CONTENT, "", null, "unreadable-files", reason));
     }
     int distinct = contents.size();
     contents.clear();
@@ -126,7 +138,7 @@ public final class ScanContents {
           reported,
           (file, content) -> report(file, content.requireFingerprint(), visitor));
     }
-    return new ScanResult(distinct, unknown.cardinality(), bytes, notes);
+    return new ScanResult(distinct, unknown.cardinality(), bytes, gaps);
   }
 
   private void report(SearchHit file, Fingerprint content, ScanVisitor visitor) throws IOException {
@@ -135,9 +147,7 @@ public final class ScanContents {
       visitor.found(file, findings.getOrDefault(content, ""));
       return;
     }
-    String path = new String(file.file().path(), StandardCharsets.UTF_8);
-    String version = file.image() + "@" + file.version();
-    notes.add(version + ":" + file.partition() + ":" + path + ": " + failure);
+    gaps.add(ScanResult.failure(file, failure));
     visitor.failed(file, failure);
   }
 
@@ -156,7 +166,9 @@ public final class ScanContents {
     if (files.isEmpty()) {
       return;
     }
-    facts.deleteOlder(kinds, kind);
+    if (cachesResults) {
+      facts.deleteOlder(kinds, kind);
+    }
     progress.begin("scanning", bytes);
     ChunkReader reader = workspace.store().bulkReader();
     try (ScanDirectory directory = new ScanDirectory(temporary)) {
@@ -190,7 +202,9 @@ public final class ScanContents {
         if (scanner.isFailure(finding)) {
           failures.put(content, finding);
         } else {
-          facts.put(content, kind, finding.getBytes(StandardCharsets.UTF_8));
+          if (cachesResults) {
+            facts.put(content, kind, finding.getBytes(StandardCharsets.UTF_8));
+          }
           addFinding(content, finding);
         }
         progress.advance(file.size());

@@ -10,7 +10,9 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,7 @@ record ScanEntry(
       Instant now,
       @Nullable ScanEntry before) {
     int[] marks = outcome.marks().stream().mapToInt(Integer::intValue).toArray();
-    ScanEntry same = before != null && before.hasAll(marks) ? before : null;
+    ScanEntry same = before != null && before.covers(outcome) ? before : null;
     String first = command.strip().split("\\s+", 2)[0];
     return new ScanEntry(
         version,
@@ -65,17 +67,18 @@ record ScanEntry(
   ScanOutcome carryOver(VersionId scanned, ScanOutcome outcome) {
     boolean keepsAll =
         version.equals(scanned) && (!outcome.isWhole() || !outcome.suppressed().isEmpty());
-    Set<Integer> reported = new HashSet<>(outcome.marks());
-    Set<Integer> suppressed = new HashSet<>(outcome.suppressed());
+    int mask = identityMask(outcome);
+    Set<Integer> reported = identities(outcome.marks(), mask);
+    Set<Integer> suppressed = identities(outcome.suppressed(), mask);
     List<Integer> kept =
-        Arrays.stream(marks)
-            .boxed()
-            .filter(mark -> !reported.contains(mark) && (keepsAll || suppressed.contains(mark)))
+        findings()
+            .filter(mark -> !reported.contains(mark & mask))
+            .filter(mark -> keepsAll || suppressed.contains(mark & mask))
             .toList();
     if (kept.isEmpty()) {
       return outcome;
     }
-    boolean hasNew = !reported.stream().allMatch(this::has);
+    boolean hasNew = !covers(outcome);
     // An entry may count more findings than it has hashes.
     int total = Math.max(keepsAll ? count : 0, outcome.count() + kept.size());
     return new ScanOutcome(
@@ -89,20 +92,45 @@ record ScanEntry(
 
   /** Whether an incomplete scan of another version would only take findings away. */
   boolean outlasts(VersionId scanned, ScanOutcome outcome) {
-    Set<Integer> seen = new HashSet<>(outcome.marks());
-    seen.addAll(outcome.suppressed());
+    int mask = identityMask(outcome);
+    Set<Integer> seen = identities(outcome.marks(), mask);
+    seen.addAll(identities(outcome.suppressed(), mask));
     return !outcome.isWhole()
         && !version.equals(scanned)
-        && outcome.marks().stream().allMatch(this::has)
-        && !Arrays.stream(marks).allMatch(seen::contains);
+        && covers(outcome)
+        && !findings().allMatch(mark -> seen.contains(mark & mask));
   }
 
-  private boolean has(int mark) {
-    return Arrays.binarySearch(marks, mark) >= 0;
+  /** Whether a later scan has found nothing that is new, or more urgent than it was. */
+  private boolean covers(ScanOutcome outcome) {
+    int mask = identityMask(outcome);
+    boolean hasGrades = isGraded() && outcome.marks().contains(ScanOutcome.GRADED);
+    Map<Integer, List<Integer>> known =
+        findings().collect(Collectors.groupingBy(mark -> mark & mask));
+    return outcome.marks().stream()
+        .filter(mark -> mark != ScanOutcome.GRADED)
+        .allMatch(mark ->
+            known.getOrDefault(mark & mask, List.of()).stream()
+                .anyMatch(earlier -> !hasGrades || !ScanOutcome.isMoreUrgent(mark, earlier)));
   }
 
-  private boolean hasAll(int[] others) {
-    return Arrays.stream(others).allMatch(this::has);
+  private boolean isGraded() {
+    return marks.length > 0 && marks[0] == ScanOutcome.GRADED;
+  }
+
+  private Stream<Integer> findings() {
+    return Arrays.stream(marks).boxed().filter(mark -> mark != ScanOutcome.GRADED);
+  }
+
+  /** The bits of a mark that identify a finding both here and in an outcome. */
+  private int identityMask(ScanOutcome outcome) {
+    return isGraded() || outcome.marks().contains(ScanOutcome.GRADED)
+        ? ~ScanOutcome.GRADE_BITS
+        : -1;
+  }
+
+  private static Set<Integer> identities(List<Integer> marks, int mask) {
+    return marks.stream().map(mark -> mark & mask).collect(Collectors.toCollection(HashSet::new));
   }
 
   String key() {

@@ -23,7 +23,7 @@ public record ScanFindings(
     int count,
     List<String> examples,
     boolean isAccepted) {
-  /** The scanner under which {@code patch} reports the stale and missing feeds of an image. */
+  /** The scanner under which {@code scan} and {@code patch} report what they could not check. */
   public static final String FEED_CHECK = "feed-check";
 
   /** The next step after a stale or missing feed. */

@@ -1,6 +1,7 @@
 package io.intarsia.library.scan;
 
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.packages.advisory.Severity;
 import io.intarsia.store.chunk.Fingerprint;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -29,7 +30,15 @@ public record ScanOutcome(
   /** Two lists of this length fit into one message to a server. */
   private static final int MAX_MARKS = 40_000;
 
-  private static final int MAX_CHARACTERS = 200;
+  /** Longer examples are cut. */
+  public static final int MAX_CHARACTERS = 200;
+
+  /** Stands among marks that were made with {@link #mark(String, Severity, boolean)}. */
+  public static final int GRADED = Integer.MIN_VALUE;
+
+  private static final int FIXABLE_BIT = 1;
+  private static final int SEVERITY_BITS = 0b1110;
+  static final int GRADE_BITS = SEVERITY_BITS | FIXABLE_BIT;
 
   public ScanOutcome {
     count = Math.max(0, count);
@@ -71,6 +80,25 @@ public record ScanOutcome(
   public static int mark(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return HexFormat.fromHexDigits(Fingerprint.ofChunk(bytes, 0, bytes.length).toHex(), 0, 8);
+  }
+
+  /** The hash of a vulnerability, whose lowest bits say how urgent it is. */
+  public static int mark(String text, Severity severity, boolean isFixable) {
+    int level =
+        switch (severity) {
+          case UNKNOWN -> 0;
+          case LOW -> 1;
+          case MEDIUM -> 2;
+          case HIGH -> 3;
+          case CRITICAL -> 4;
+        };
+    return (mark(text) & ~GRADE_BITS) | (level << 1) | (isFixable ? FIXABLE_BIT : 0);
+  }
+
+  /** Whether a vulnerability has got a fix or a higher severity. */
+  static boolean isMoreUrgent(int mark, int earlier) {
+    return (mark & SEVERITY_BITS) > (earlier & SEVERITY_BITS)
+        || (mark & FIXABLE_BIT) > (earlier & FIXABLE_BIT);
   }
 
   static String cut(String text) {

@@ -1,5 +1,9 @@
 package io.intarsia.library.scan;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
+import io.intarsia.library.search.SearchHit;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -8,10 +12,26 @@ import java.util.List;
  * @param contents the number of distinct file contents
  * @param scanned how many of them had no cached result
  * @param scannedBytes the size of the scanned contents
- * @param notes messages about what was not scanned, and why
+ * @param gaps what was not scanned
  */
-public record ScanResult(long contents, long scanned, long scannedBytes, List<String> notes) {
+public record ScanResult(long contents, long scanned, long scannedBytes, List<Gap> gaps) {
   public ScanResult {
-    notes = List.copyOf(notes);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** The gap of a file that was passed to {@link ScanVisitor#failed}. */
+  public static Gap failure(SearchHit file, String reason) {
+    String path = new String(file.file().path(), StandardCharsets.UTF_8);
+    return Gap.of(
+        GapKind.CONTENT,
+        file.image(),
+        file.version(),
+        path,
+        file.partition() + ":" + path + ": " + reason);
+  }
+
+  /** Messages about what was not scanned, and why. */
+  public List<String> notes() {
+    return gaps.stream().map(Gap::warning).toList();
   }
 }

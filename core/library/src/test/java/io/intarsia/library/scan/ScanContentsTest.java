@@ -105,6 +105,11 @@ class ScanContentsTest {
 
       assertThat(scan(library, "2", "disk@2")).hasSize(2);
       assertThat(seen).hasSize(4);
+
+      for (int i = 0; i < 2; i++) {
+        assertThat(scan(library, "", "disk@2")).hasSize(2);
+        assertThat(seen).as("with unknown rules").hasSize(4);
+      }
     }
   }
 
@@ -140,9 +145,7 @@ class ScanContentsTest {
       ScanResult result = library.scan(versions, broken, temporary, visitor, Progress.none());
       assertThat(failed).containsExactly("5 evil");
       assertThat(result.notes())
-          .containsExactly(
-              "blocks@1 was not scanned: no supported file system was found",
-              "disk@1:p0:/a: 5 evil");
+          .containsExactly("blocks@1: no supported file system was found", "disk@1: p0:/a: 5 evil");
       assertThat(scan(library, "1", "disk@1")).hasSize(1);
     }
   }

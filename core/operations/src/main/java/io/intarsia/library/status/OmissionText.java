@@ -1,42 +1,35 @@
 package io.intarsia.library.status;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Explains what {@code patch} has not updated, and what the user can do about it. */
 public final class OmissionText {
+  private static final int MAX_OPTIONS = 3;
+
   private OmissionText() {}
 
-  /** One clause for each cause. */
+  /** One clause for each reason, followed by what accepts the gaps. */
   public static String of(List<Omission> omissions) {
+    Map<String, List<Omission>> groups = new LinkedHashMap<>();
+    omissions.forEach(
+        each -> groups.computeIfAbsent(each.reason(""), _ -> new ArrayList<>()).add(each));
     List<String> clauses = new ArrayList<>();
-    for (Omission.Cause cause : Omission.Cause.values()) {
-      List<String> names =
-          omissions.stream().filter(each -> each.cause() == cause).map(Omission::name).toList();
-      if (!names.isEmpty()) {
-        clauses.add(clause(cause, ShortList.of(names)));
-      }
+    for (List<Omission> group : groups.values()) {
+      clauses.add(
+          group.getFirst().reason(ShortList.of(group.stream().map(Omission::name).toList())));
+    }
+    List<String> options = Omission.gaps("", omissions).stream().map(Gap::acceptance).toList();
+    if (!options.isEmpty()) {
+      clauses.add(
+          "to accept this, use "
+              + String.join(" ", options.subList(0, Math.min(options.size(), MAX_OPTIONS)))
+              + (options.size() > MAX_OPTIONS ? " and so on" : ""));
     }
     return String.join("; ", clauses);
-  }
-
-  private static String clause(Omission.Cause cause, String names) {
-    return switch (cause) {
-      case WITHDRAWN -> "a rollback keeps out " + names + " (--retry overrides it)";
-      case UNREACHABLE ->
-          "cannot read the repository "
-              + names
-              + " ('intarsia show NAME --attempt latest' has the cause; correct or remove the source with 'intarsia edit', or permit a loopback address with --allow-address)";
-      case KEPT_BACK ->
-          "a dependency prevents the update of "
-              + names
-              + " (resolve it, or hold the package, with 'intarsia edit --chroot')";
-      case FROZEN ->
-          "a frozen repository lacks the update of "
-              + names
-              + " (change or delete /etc/dnf/vars/releasever with 'intarsia edit')";
-      case SNAP -> "snaps are refreshed only by a running guest: " + names;
-    };
   }
 }

@@ -71,14 +71,15 @@ final class Coverage {
   }
 
   /** Describes the stale feeds of these families. */
-  List<String> staleFeeds(Set<String> families, LocalDate today) {
-    List<String> stale = new ArrayList<>();
+  Map<String, String> staleFeeds(Set<String> families, LocalDate today) {
+    Map<String, String> stale = new TreeMap<>();
     for (Feed feed : feeds.values()) {
       LocalDate newest = feed.newest();
       if (families.contains(feed.name())
           && newest != null
           && newest.plusDays(STALE_DAYS).isBefore(today)) {
-        stale.add(
+        stale.put(
+            feed.name(),
             "the %s feed is stale: its newest record is from %s; download it again"
                 .formatted(feed.name(), newest));
       }
@@ -112,7 +113,7 @@ final class Coverage {
             || feeds.values().stream().anyMatch(other -> other.records() >= FEW_RECORDS));
   }
 
-  /** Warns if the feed has moved on from a release whose updates come from this channel. */
+  /** Says so if the feed has moved on from a release whose updates come from this channel. */
   Optional<String> endOfLife(Ecosystem ecosystem, Channel used) {
     Map<String, NavigableMap<LocalDate, Integer>> family = new HashMap<>(publications);
     family.keySet().removeIf(name -> !Ecosystem.family(name).equals(ecosystem.family()));

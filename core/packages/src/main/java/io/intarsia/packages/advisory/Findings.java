@@ -2,6 +2,7 @@ package io.intarsia.packages.advisory;
 
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OperatingSystem;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -158,8 +159,8 @@ public final class Findings {
     return coverage.feeds();
   }
 
-  /** Describes the feeds that a version depends on, and that are too old to rely on. */
-  public List<String> staleFeeds(InstalledSoftware software, LocalDate today) {
+  /** Describes the feeds that a version depends on, and that are too old to rely on, by name. */
+  public Map<String, String> staleFeeds(InstalledSoftware software, LocalDate today) {
     DistributionPackages distributed = distributed(software);
     Set<String> families = new HashSet<>();
     for (InstalledPackage each : software.packages()) {
@@ -192,7 +193,8 @@ public final class Findings {
    * @param withoutFeed those of the gaps that concern a distribution for which no feed exists
    * @param unchecked the packages that the gaps count
    * @param notes software that no feed can cover, which does not make the scan incomplete
-   * @param warnings about releases that no longer get advisories
+   * @param ended further gaps: the releases that no longer get advisories
+   * @param names what the user calls a gap in order to accept it, by its text; some have none
    */
   public record Result(
       Map<InstalledPackage, List<Advisory>> vulnerable,
@@ -200,7 +202,8 @@ public final class Findings {
       List<String> withoutFeed,
       List<Unchecked> unchecked,
       List<String> notes,
-      List<String> warnings) {}
+      List<String> ended,
+      Map<String, String> names) {}
 
   /** The result for a registered version, once the advisories have been read. */
   public Result of(InstalledSoftware software) {
@@ -230,9 +233,27 @@ public final class Findings {
         gaps.add(each, names);
       }
     }
-    List<String> warnings = new ArrayList<>();
-    channels.forEach((release, used) -> coverage.endOfLife(release, used).ifPresent(warnings::add));
+    List<String> ended = new ArrayList<>();
+    Map<String, String> gapNames = gaps.names();
+    Set<OperatingSystem> systems = new LinkedHashSet<>();
+    for (InstalledPackage each : software.packages()) {
+      OperatingSystem system = software.systemOf(each);
+      Ecosystem release = system != null && systems.add(system) ? Ecosystem.of(system) : null;
+      Channel used = release == null ? null : channels.get(release);
+      if (system != null && release != null && used != null) {
+        coverage
+            .endOfLife(release, used)
+            .filter(text -> gapNames.putIfAbsent(text, system.releaseName()) == null)
+            .ifPresent(ended::add);
+      }
+    }
     return new Result(
-        vulnerable, gaps.texts(), gaps.withoutFeed(), gaps.unchecked(), gaps.notes(), warnings);
+        vulnerable,
+        gaps.texts(),
+        gaps.withoutFeed(),
+        gaps.unchecked(),
+        gaps.notes(),
+        ended,
+        gapNames);
   }
 }

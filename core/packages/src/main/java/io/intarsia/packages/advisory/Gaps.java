@@ -7,6 +7,7 @@ import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.PackageOrigin.Publisher;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.function.Predicate;
 
 /** The packages of a version that no advisory covers. */
 final class Gaps {
+  private static final String NO_DATABASE = "no package database was found";
+
   private final InstalledSoftware software;
 
   /** The packages by reason. */
@@ -26,6 +29,7 @@ final class Gaps {
   private final Predicate<String> isAccepted;
   private final List<String> accepted = new ArrayList<>();
   private final Set<String> reasonsWithoutFeed = new HashSet<>();
+  private final Map<String, String> namesByReason = new HashMap<>();
   private boolean canAcceptMore;
 
   Gaps(InstalledSoftware software, Predicate<String> isAccepted) {
@@ -42,8 +46,13 @@ final class Gaps {
       canAcceptMore |= isAcceptable;
       String reason = reason(each, names);
       packages.computeIfAbsent(reason, _ -> new ArrayList<>()).add(each);
-      if (hasNoFeed(each)) {
+      OperatingSystem system = software.systemOf(each);
+      if (system != null && (hasNoFeed(each) || each.manager().equals("windows"))) {
         reasonsWithoutFeed.add(reason);
+        namesByReason.put(reason, system.releaseName());
+      } else {
+        namesByReason.put(
+            reason, names.isEmpty() ? each.manager() : names.getFirst().ecosystem().family());
       }
     }
   }
@@ -83,11 +92,22 @@ final class Gaps {
     if (software.packages().stream()
         .filter(each -> each.otherSystem() == null)
         .noneMatch(DistributionPackages::isSystemPackage)) {
-      texts.add("no package database was found");
+      texts.add(NO_DATABASE);
     }
     packages.forEach((reason, all) -> texts.add(count(all) + " from " + reason));
     texts.addAll(software.notes());
     return texts;
+  }
+
+  /** The system, feed or package manager that each of the {@link #texts} concerns, if any. */
+  Map<String, String> names() {
+    Map<String, String> names = new HashMap<>();
+    packages.forEach(
+        (reason, all) -> names.put(count(all) + " from " + reason, namesByReason.get(reason)));
+    if (software.system() != null) {
+      names.put(NO_DATABASE, software.system().releaseName());
+    }
+    return names;
   }
 
   /** Those of the {@link #texts} that concern a distribution for which no feed exists. */

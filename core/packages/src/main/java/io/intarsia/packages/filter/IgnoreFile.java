@@ -10,11 +10,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The IDs in files of the form of {@code .trivyignore}: {@code ID [exp:YYYY-MM-DD] [# comment]}. An
- * absolute path in place of an ID accepts a file that cannot be checked.
+ * absolute path in place of an ID accepts a file that cannot be checked, and a name such as {@code
+ * centos:9} a system that gets no advisories.
  */
 public final class IgnoreFile {
   private static final Pattern ENTRY =
@@ -75,6 +77,13 @@ public final class IgnoreFile {
   /** Whether an entry names this file, or this archive inside another. */
   public boolean hasPath(String path) {
     return paths.stream().anyMatch(each -> each.matcher(path).matches());
+  }
+
+  /** Whether an entry names this {@code ID:RELEASE}, a series that includes it, or its ID. */
+  public boolean hasSystem(String name) {
+    return IntStream.rangeClosed(1, name.length())
+        .filter(end -> end == name.length() || name.charAt(end) == ':' || name.charAt(end) == '.')
+        .anyMatch(end -> ids.contains(name.substring(0, end)));
   }
 
   boolean isEmpty() {

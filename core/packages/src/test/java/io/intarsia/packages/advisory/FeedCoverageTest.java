@@ -87,7 +87,7 @@ class FeedCoverageTest {
     Findings findings = feed.read(release("debian", "12"));
     assertThat(findings.feeds()).contains(new Feed("Debian", 3, LocalDate.of(2025, 2, 1)));
     assertThat(findings.staleFeeds(release("debian", "12"), LocalDate.of(2025, 3, 3))).isEmpty();
-    assertThat(findings.staleFeeds(release("debian", "12"), LocalDate.of(2025, 3, 4)))
+    assertThat(findings.staleFeeds(release("debian", "12"), LocalDate.of(2025, 3, 4)).values())
         .singleElement()
         .asString()
         .contains("Debian", "2025-02-01");
@@ -110,7 +110,7 @@ class FeedCoverageTest {
     publish(10, "Ubuntu:Pro:18.04:LTS", "2025-01-01");
     publish(1, "Ubuntu:23.10", "2025-01-01");
     publish(1, "Ubuntu:25.04", "2025-01-01");
-    assertThat(feed.scan(release("ubuntu", release)).warnings())
+    assertThat(feed.scan(release("ubuntu", release)).ended())
         .hasSize(warning == null ? 0 : 1)
         .allSatisfy(each -> assertThat(each).contains(release, warning));
   }

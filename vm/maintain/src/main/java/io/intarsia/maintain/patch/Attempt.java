@@ -98,6 +98,21 @@ final class Attempt {
         && upholds(earlier);
   }
 
+  /** Whether an earlier attempt has applied the same. */
+  boolean repeats(PatchInputs earlier) {
+    return haveSameInputs(inputs, earlier);
+  }
+
+  private static boolean haveSameInputs(PatchInputs one, PatchInputs other) {
+    return one.source().equals(other.source())
+        && one.changes().equals(other.changes())
+        && hasSameOptions(one, other);
+  }
+
+  private static boolean hasSameOptions(PatchInputs one, PatchInputs other) {
+    return new OptionsDigest(one.options()).isSameAs(new OptionsDigest(other.options()));
+  }
+
   /** Whether this attempt's options give no reason to reconsider a rejection. */
   boolean upholds(PatchInputs earlier) {
     return new OptionsDigest(inputs.options()).upholds(new OptionsDigest(earlier.options()));
@@ -106,7 +121,7 @@ final class Attempt {
   /** An earlier rejection, with advice if the user may have expected other options to end it. */
   Verdict repeat(Verdict rejection, @Nullable PatchInputs earlier) {
     String reason = Objects.requireNonNull(rejection.reason());
-    return earlier == null || earlier.options().equals(inputs.options()) || reason.endsWith(RETRY)
+    return earlier == null || hasSameOptions(earlier, inputs) || reason.endsWith(RETRY)
         ? rejection
         : new Verdict(rejection.result(), rejection.version(), reason + RETRY);
   }
@@ -234,7 +249,7 @@ final class Attempt {
   private static boolean isSame(PatchAttempt one, PatchAttempt other) {
     return one.from() == other.from()
         && Objects.equals(one.to(), other.to())
-        && one.inputs().repeats(other.inputs())
+        && haveSameInputs(one.inputs(), other.inputs())
         && one.result() == other.result()
         && one.reason().equals(other.reason())
         && one.omissions().equals(other.omissions());

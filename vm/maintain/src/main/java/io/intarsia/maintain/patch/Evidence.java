@@ -74,7 +74,7 @@ final class Evidence {
     if (last == null) {
       notes.add("the result was not scanned");
     } else {
-      last.gaps().forEach(gap -> notes.add("the scan is incomplete: " + gap));
+      last.gaps().forEach(gap -> notes.add("the scan is incomplete: " + gap.reason()));
     }
     return new PatchEvidence(
         packages,

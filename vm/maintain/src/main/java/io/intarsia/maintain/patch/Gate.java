@@ -1,6 +1,8 @@
 package io.intarsia.maintain.patch;
 
 import io.intarsia.boot.probe.FailedServices;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.VersionStatus.Boot;
 import io.intarsia.catalog.VersionStatus.PatchStep;
@@ -17,41 +19,30 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Scans and boots a new version, and records the results.
  *
- * @param feedProblems collects those of all scans, by image
+ * @param scanGaps collects those of all scans, by version; thread-safe
  */
 record Gate(
     LibraryServices library,
     PatchOperations operations,
     PatchOptions options,
     Consumer<String> notes,
-    Map<String, Set<String>> feedProblems) {
+    Map<ImageReference, List<Gap>> scanGaps) {
   /** The gate of an image, with its saved options below those of the run. */
   Gate of(String image) throws IOException {
     PatchOptions own = options.over(library.releases().options(image));
-    return new Gate(library, operations, own, notes, feedProblems);
+    return new Gate(library, operations, own, notes, scanGaps);
   }
 
   /** Scans a version without recording the result. */
   VersionScan scan(ImageReference version) throws IOException {
     VersionScan result = operations.scan(version, options.filter(version.name()));
-    synchronized (feedProblems) {
-      for (String problem : result.feedProblems()) {
-        if (feedProblems.values().stream().noneMatch(known -> known.contains(problem))) {
-          notes.accept(problem);
-        }
-      }
-      feedProblems
-          .computeIfAbsent(version.name(), _ -> new TreeSet<>())
-          .addAll(result.feedProblems());
-    }
+    scanGaps.put(version, result.gaps());
     return result;
   }
 
@@ -89,7 +80,7 @@ record Gate(
       ImageReference version, ImageReference current, Evidence evidence) throws IOException {
     VersionScan result = scan(version);
     evidence.scannedNew(result);
-    ScanSummary summary = new ScanSummary(List.of());
+    ScanSummary summary = new ScanSummary();
     summary.add(result);
     summary.report(library, "", notes);
     Severity limit = options.rejectedSeverity();
@@ -110,15 +101,21 @@ record Gate(
           "%s was not released, because %s (%s)"
               .formatted(version, result.feedProblems().getFirst(), ScanFindings.FEED_REMEDY));
     }
-    if (result.gaps().isEmpty()) {
+    List<String> gaps =
+        result.gaps().stream()
+            .filter(gap -> !gap.accepted())
+            .filter(gap -> gap.kind() != GapKind.NO_FEED && gap.kind() != GapKind.END_OF_LIFE)
+            .map(Gap::reason)
+            .toList();
+    if (gaps.isEmpty()) {
       return null;
     }
     // Rejecting it for a gap that the release has too would keep that release forever.
     List<String> known =
         scan(current).gaps().stream()
-            .map(gap -> gap.replace(current.toString(), version.toString()))
+            .map(gap -> gap.reason().replace(current.toString(), version.toString()))
             .toList();
-    return result.gaps().stream()
+    return gaps.stream()
         .filter(gap -> !known.contains(gap))
         .findFirst()
         .map(gap -> "its scan is incomplete: " + gap)

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.ReleaseState;
@@ -35,6 +36,7 @@ final class ImageUpdate {
   private ImageHistory history;
   private @Nullable ImageReference followed;
   private List<String> planned = List.of();
+  private List<Gap> rebaseGaps = List.of();
 
   /**
    * @param rollbacks those of the image's ancestors
@@ -73,10 +75,11 @@ final class ImageUpdate {
     Verdict verdict = source == null ? null : follow(source);
     if (verdict == null) {
       followed = null;
+      rebaseGaps = List.of();
       attempt.follow(null);
       verdict = Objects.requireNonNull(upgrade(current));
     }
-    return verdict.omitting(attempt.omissions());
+    return verdict.omitting(attempt.omissions(), current.image(), options.accepted());
   }
 
   /** Moves to a new base or download. Returns null if that would undo a rollback. */
@@ -94,7 +97,7 @@ final class ImageUpdate {
     }
     Optional<VersionSummary> earlier =
         history
-            .made(attempt.inputs()::repeats)
+            .made(attempt::repeats)
             .filter(each -> each.removed() == null || each.status().conflicts() != null)
             .findFirst()
             .filter(_ -> !options.retries());
@@ -172,6 +175,7 @@ final class ImageUpdate {
     PatchStep step = attempt.begin(PatchStep.Kind.REBASE);
     PatchOperations.Rebased rebased =
         operations.rebase(current.reference(), oldBase, source, step, attempt.log());
+    rebaseGaps = rebased.gaps();
     List<String> conflicts = rebased.conflicts();
     VersionStatus status = VersionStatus.NONE;
     if (!conflicts.isEmpty()) {
@@ -217,6 +221,12 @@ final class ImageUpdate {
       return null;
     }
     attempt.omit(upgraded.omissions());
+    Set<String> updated = changes.stream().map(Rollbacks::name).collect(Collectors.toSet());
+    attempt.omit(
+        rebaseGaps.stream()
+            .filter(gap -> !updated.contains(gap.name()))
+            .map(Omission::of)
+            .toList());
     if (upgraded.version() != null) {
       return complete(accounted(upgraded.version(), VersionStatus.NONE));
     }
@@ -280,7 +290,7 @@ final class ImageUpdate {
   /** What an earlier run has made of a version, with the same inputs. */
   private Optional<VersionSummary> candidate(VersionSummary version) {
     return history
-        .made(attempt.inputs()::repeats)
+        .made(attempt::repeats)
         .filter(each -> each.removed() == null && each.status().state() == ReleaseState.CANDIDATE)
         .filter(each -> version.reference().toString().equals(each.derivedFrom()))
         .findFirst();

@@ -2,19 +2,37 @@ package io.intarsia.maintain.patch;
 
 import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.library.status.ImageOptions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The options of an attempt, with a field for each, so that a later run can tell a corrected option
- * from a dropped one. See docs/internals/formats/record.md.
+ * The options of an attempt, with a named field for each, so that a later run can tell a corrected
+ * option from a dropped one. See docs/internals/formats/record.md.
  */
 record OptionsDigest(String text) {
-  private static final List<Kind> KINDS =
-      Stream.of(Kind.values()).filter(kind -> kind != Kind.EXCLUDE).toList();
-  private static final int FIELD_DIGITS = 16;
-  private static final String DEFAULT = "0".repeat(FIELD_DIGITS - 1);
-  private static final String ALL_DEFAULTS = "0".repeat(FIELD_DIGITS * KINDS.size());
+  private static final int NAME_DIGITS = 4;
+  private static final int VALUE_DIGITS = 9;
+  private static final int FIELD_DIGITS = NAME_DIGITS + 1 + VALUE_DIGITS;
+  private static final Field DEFAULT = new Field(false, "0".repeat(VALUE_DIGITS));
+
+  /** Release 0.9.0 stored a field of 16 digits for each of these, without names. */
+  private static final List<String> POSITIONS =
+      List.of(
+          "TEST", "RUN", "NO_BOOT", "FIRMWARE", "REJECT_FINDINGS", "IGNOREFILE", "VEX", "SECURITY");
+
+  private static final int POSITION_DIGITS = 16;
+
+  /**
+   * @param isGiven whether the option was on the command line
+   */
+  private record Field(boolean isGiven, String value) {
+    static Field at(String text, int start) {
+      return new Field(
+          text.charAt(start) == '1', text.substring(start + 1, start + 1 + VALUE_DIGITS));
+    }
+  }
 
   /**
    * @param effective the options that apply to the image
@@ -22,15 +40,23 @@ record OptionsDigest(String text) {
    */
   static OptionsDigest of(ImageOptions effective, ImageOptions given) {
     StringBuilder text = new StringBuilder();
-    for (Kind kind : KINDS) {
+    for (Kind kind : Kind.values()) {
       List<String> values = effective.values(kind);
-      text.append(given.entries().stream().anyMatch(each -> each.option().kind() == kind) ? 1 : 0);
-      text.append(
-          values.isEmpty() ? DEFAULT : Attempt.digest(String.join("\0", values)),
-          0,
-          DEFAULT.length());
+      boolean isGiven = given.entries().stream().anyMatch(each -> each.option().kind() == kind);
+      if (kind != Kind.EXCLUDE && (isGiven || !values.isEmpty())) {
+        String value = values.isEmpty() ? DEFAULT.value : Attempt.digest(String.join("\0", values));
+        text.append(key(kind.name())).append(isGiven ? 1 : 0).append(value, 0, VALUE_DIGITS);
+      }
     }
-    return new OptionsDigest(ALL_DEFAULTS.contentEquals(text) ? "" : text.toString());
+    return new OptionsDigest(text.toString());
+  }
+
+  private static String key(String name) {
+    return Attempt.digest(name).substring(0, NAME_DIGITS);
+  }
+
+  boolean isSameAs(OptionsDigest other) {
+    return isKnown() && other.isKnown() && fields().equals(other.fields());
   }
 
   /**
@@ -38,32 +64,47 @@ record OptionsDigest(String text) {
    * has been dropped. A digest without fields may have had any.
    */
   boolean upholds(OptionsDigest earlier) {
-    return earlier.fields().length() != ALL_DEFAULTS.length()
-        || KINDS.stream().allMatch(kind -> value(kind).equals(earlier.value(kind)))
-        || KINDS.stream().anyMatch(kind -> drops(kind, earlier));
+    return !earlier.isKnown()
+        || Stream.of(Kind.values())
+            .allMatch(kind -> field(kind).value.equals(earlier.field(kind).value))
+        || Stream.of(Kind.values()).anyMatch(kind -> drops(kind, field(kind), earlier.field(kind)));
   }
 
-  private boolean drops(Kind kind, OptionsDigest earlier) {
+  private static boolean drops(Kind kind, Field now, Field earlier) {
     boolean skipsCheck =
         switch (kind) {
-          case TEST, RUN, REJECT_FINDINGS -> value(kind).equals(DEFAULT);
-          case NO_BOOT -> !value(kind).equals(DEFAULT);
+          case TEST, RUN, REJECT_FINDINGS -> now.value.equals(DEFAULT.value);
+          case NO_BOOT -> !now.value.equals(DEFAULT.value);
           case FIRMWARE, IGNOREFILE, VEX, SECURITY, EXCLUDE -> false;
         };
-    return !value(kind).equals(earlier.value(kind))
-        && (skipsCheck || (earlier.isGiven(kind) && !isGiven(kind)));
+    return !now.value.equals(earlier.value) && (skipsCheck || (earlier.isGiven && !now.isGiven));
   }
 
-  private boolean isGiven(Kind kind) {
-    return fields().charAt(KINDS.indexOf(kind) * FIELD_DIGITS) == '1';
+  private boolean isPositional() {
+    return text.length() == POSITIONS.size() * POSITION_DIGITS;
   }
 
-  private String value(Kind kind) {
-    int start = KINDS.indexOf(kind) * FIELD_DIGITS;
-    return fields().substring(start + 1, start + FIELD_DIGITS);
+  private boolean isKnown() {
+    return isPositional() || text.length() % FIELD_DIGITS == 0;
   }
 
-  private String fields() {
-    return text.isEmpty() ? ALL_DEFAULTS : text;
+  private Field field(Kind kind) {
+    return fields().getOrDefault(key(kind.name()), DEFAULT);
+  }
+
+  /** Those that differ from the default, by key. */
+  private Map<String, Field> fields() {
+    Map<String, Field> fields = new HashMap<>();
+    if (isPositional()) {
+      for (int i = 0; i < POSITIONS.size(); i++) {
+        fields.put(key(POSITIONS.get(i)), Field.at(text, i * POSITION_DIGITS));
+      }
+    } else {
+      for (int at = 0; at + FIELD_DIGITS <= text.length(); at += FIELD_DIGITS) {
+        fields.put(text.substring(at, at + NAME_DIGITS), Field.at(text, at + NAME_DIGITS));
+      }
+    }
+    fields.values().removeIf(DEFAULT::equals);
+    return fields;
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.maintain.patch;
 
 import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionTrust;
@@ -26,6 +27,9 @@ public interface PatchOperations {
   /** The image's latest download, or null if it has none from a source that the user trusts. */
   @Nullable ImageReference lastDownload(String image) throws IOException;
 
+  /** Why the image has a download, but no {@link #lastDownload}; empty if that is not so. */
+  List<Gap> upstreamGaps(String image) throws IOException;
+
   /** Stores the source of the {@link #lastDownload} again if it has changed. */
   void refresh(String image) throws IOException;
 
@@ -34,7 +38,7 @@ public interface PatchOperations {
   /**
    * @param conflicts the files and packages that could not be merged
    */
-  record Rebased(ImageReference version, List<String> conflicts) {}
+  record Rebased(ImageReference version, List<String> conflicts, List<Gap> gaps) {}
 
   /**
    * Falls back to the base's packages alone if the image's repositories fail.
@@ -91,7 +95,7 @@ public interface PatchOperations {
   List<String> changed(List<String> paths, ImageReference before, ImageReference after)
       throws IOException;
 
-  /** If a feed is unavailable, the scan is incomplete, and has that among its feed problems. */
+  /** If a feed is unavailable, the scan is incomplete, and has that among its gaps. */
   VersionScan scan(ImageReference version, FindingFilter filter) throws IOException;
 
   /**

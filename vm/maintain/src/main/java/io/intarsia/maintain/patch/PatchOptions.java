@@ -1,6 +1,7 @@
 package io.intarsia.maintain.patch;
 
 import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.packages.advisory.Severity;
@@ -25,11 +26,13 @@ public record PatchOptions(
     boolean keepsDefault,
     boolean retries,
     boolean refreshes,
-    ImageOptions image) {
+    ImageOptions image,
+    AcceptedGaps accepted) {
   /** The options for an image that has these saved ones. Those of the run take precedence. */
   public PatchOptions over(ImageOptions saved) {
     var given = image.entries().stream().map(ImageOptions.Entry::option).toList();
-    return new PatchOptions(isDryRun, keepsDefault, retries, refreshes, saved.overriddenBy(given));
+    return new PatchOptions(
+        isDryRun, keepsDefault, retries, refreshes, saved.overriddenBy(given), accepted);
   }
 
   public boolean boots() {

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.VersionStatus;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the new version, or the one of an earlier run that stands in the way; or null
  * @param reason what keeps the image from being current; null if it is
  * @param omissions what was not updated
+ * @param gaps those of the omissions, the scan and the upstream
  * @param packages the number of changed packages; null if unknown
  * @param before the scan of {@code from}; null if it failed
  */
@@ -24,13 +26,9 @@ public record PatchOutcome(
     Result result,
     @Nullable String reason,
     List<Omission> omissions,
+    List<Gap> gaps,
     @Nullable Integer packages,
     VersionStatus.@Nullable Scan before) {
-
-  /** Whether no update is left that the user would have to see to. */
-  public boolean isComplete() {
-    return omissions.stream().noneMatch(Omission::needsAction);
-  }
 
   public VersionStatus after() {
     return to == null ? VersionStatus.NONE : to.status();

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.patch;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.catalog.ReleaseState;
@@ -13,18 +14,15 @@ import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -49,7 +47,10 @@ public final class PatchRun {
   private final Map<String, PatchOutcome> outcomes = new ConcurrentHashMap<>();
 
   /** The scans of default versions. They share one record, so that an idle night writes little. */
-  private final ScanSummary scans = new ScanSummary(List.of());
+  private final ScanSummary scans = new ScanSummary();
+
+  /** What could not be checked for each image, as opposed to what was not updated. */
+  private final Map<String, List<Gap>> unchecked = new ConcurrentHashMap<>();
 
   private final Rebasable rebasable;
   private Map<String, String> preserved = Map.of();
@@ -66,12 +67,7 @@ public final class PatchRun {
     this.notes = notes;
     this.announcement = new Announcement(library.releases());
     this.rebasable = new Rebasable(library);
-    this.gate = new Gate(library, operations, options, notes, new LinkedHashMap<>());
-  }
-
-  /** Whether a scan has depended on a stale, missing or unreadable feed. */
-  public boolean hadFeedProblems() {
-    return gate.feedProblems().values().stream().anyMatch(problems -> !problems.isEmpty());
+    this.gate = new Gate(library, operations, options, notes, new ConcurrentHashMap<>());
   }
 
   /**
@@ -92,23 +88,20 @@ public final class PatchRun {
         });
     if (!options.isDryRun()) {
       announcement.finish();
+      addUnchecked();
       scans.report(library, "", notes);
-      reportFeeds();
     }
     return order.stream().map(outcomes::get).toList();
   }
 
-  /** Raises or ends the alerts about feeds. Unlike a failure, they block no descendants. */
-  private void reportFeeds() throws IOException {
-    ScanSummary feeds = new ScanSummary(List.of());
+  /** Raises or ends the alerts about it. Unlike a failure, they block no descendants. */
+  private void addUnchecked() throws IOException {
     for (ImageSummary image : library.list()) {
-      Set<String> problems = gate.feedProblems().get(image.name());
-      if (problems != null) {
-        var version = new ImageReference(image.name(), image.defaultVersion());
-        feeds.add(version, List.copyOf(problems), true);
+      List<Gap> gaps = unchecked.get(image.name());
+      if (gaps != null) {
+        scans.addGaps(new ImageReference(image.name(), image.defaultVersion()), gaps);
       }
     }
-    feeds.report(library, ScanFindings.FEED_CHECK, notes);
   }
 
   /** Whether the image has got a newer release in the meantime, as from another job. */
@@ -135,7 +128,8 @@ public final class PatchRun {
       if (preserved.containsKey(image)) {
         Result result =
             BackupDescription.isBackup(current.message()) ? Result.UNSUPPORTED : Result.SKIPPED;
-        return new PatchOutcome(from, null, result, preserved.get(image), List.of(), null, null);
+        return new PatchOutcome(
+            from, null, result, preserved.get(image), List.of(), List.of(), null, null);
       }
       attempt = new Attempt(library, from);
       VersionScan scan = gate.of(image).scan(from);
@@ -170,8 +164,27 @@ public final class PatchRun {
         verdict.result(),
         told.reason(),
         verdict.omissions(),
+        gaps(from, verdict),
         packages,
         before);
+  }
+
+  /** Those of the scan are from the version that has passed, or else from the default version. */
+  private List<Gap> gaps(ImageReference from, Verdict verdict) {
+    VersionSummary to = verdict.result().isFailure() ? null : verdict.version();
+    List<Gap> scanned = to == null ? null : gate.scanGaps().get(to.reference());
+    scanned = scanned == null ? gate.scanGaps().get(from) : scanned;
+    List<Gap> gaps = new ArrayList<>(Objects.requireNonNullElse(scanned, List.of()));
+    try {
+      gaps.addAll(options.refreshes() ? gate.operations().upstreamGaps(from.name()) : List.of());
+    } catch (IOException e) {
+      DebugLog.ignored("the update has failed for the same reason", e);
+    }
+    if (scanned != null) {
+      unchecked.put(from.name(), options.accepted().mark(gaps));
+    }
+    gaps.addAll(Omission.gaps(from.name(), verdict.omissions()));
+    return options.accepted().mark(gaps);
   }
 
   /** An error in one line. Its other lines are a program's output, and are shown at once. */
@@ -282,7 +295,8 @@ public final class PatchRun {
         ? "it waits for '" + image.waitsFor() + "', which is outdated"
         : "it contains "
             + image.withdrawn()
-            + ", which was withdrawn; go back with 'intarsia default', or wait for a new release of that image";
+            + ", which was withdrawn; go back with 'intarsia default', or wait for a new release of"
+            + " that image";
   }
 
   /** Raises or ends the owner's alert, and removes the candidates that are no longer needed. */
@@ -294,7 +308,8 @@ public final class PatchRun {
     boolean isOpen =
         result.isFailure()
             || (!result.isDeferred()
-                && verdict.omissions().stream().anyMatch(Omission::needsAction));
+                && verdict.omissions().stream()
+                    .anyMatch(each -> Verdict.isOpen(each, from.name(), options.accepted())));
     if (!current.reference().equals(from)) {
       report(library.show(from).summary(), "", List.of());
     }

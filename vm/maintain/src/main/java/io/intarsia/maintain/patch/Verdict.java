@@ -1,5 +1,7 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.AcceptedGaps;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt.Result;
 import io.intarsia.library.history.VersionSummary;
@@ -38,12 +40,12 @@ record Verdict(
             .formatted(version.reference()));
   }
 
-  /** Adds what was left out, unless the whole update was. */
-  Verdict omitting(List<Omission> left) {
+  /** Adds what was left out, unless the whole update was. Only open gaps change the result. */
+  Verdict omitting(List<Omission> left, String image, AcceptedGaps accepted) {
     if (result.isFailure()) {
       return this;
     }
-    List<Omission> open = left.stream().filter(Omission::needsAction).toList();
+    List<Omission> open = left.stream().filter(each -> isOpen(each, image, accepted)).toList();
     if (open.isEmpty()) {
       return new Verdict(result, version, reason, left);
     }
@@ -54,5 +56,9 @@ record Verdict(
         version,
         (reason == null ? "" : reason + "; ") + OmissionText.of(open),
         left);
+  }
+
+  static boolean isOpen(Omission omission, String image, AcceptedGaps accepted) {
+    return Gap.anyOpen(accepted.mark(Omission.gaps(image, List.of(omission))));
   }
 }

@@ -95,7 +95,8 @@ public final class Rebase {
           List.of(),
           List.of(),
           List.of(),
-          null);
+          null,
+          List.of());
     }
     // patch does its own check, since its package updates may still replace what was withdrawn.
     RollbackCheck rollbacks =
@@ -106,6 +107,7 @@ public final class Rebase {
       PackageFiles packageFiles = packages.files();
       GeneratedFiles generated = new GeneratedFiles(trees);
       TextMerge texts = new TextMerge(trees);
+      RebaseGaps gaps = new RebaseGaps(ours.name(), request);
       MergePlan plan = plan(trees, packageFiles, generated, texts, request, progress);
       progress.end();
       Migrations steps =
@@ -120,7 +122,8 @@ public final class Rebase {
               new ChangeAccount.Merge(
                   plan, steps.after().paths(), packageFiles::has, request.resolution()));
       Outcome outcome =
-          apply(trees, plan, steps, account, generated, packages, request, next, progress);
+          apply(trees, plan, steps, account, generated, packages, gaps, request, next, progress);
+      gaps.addPackages(packages, outcome.packages);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
       packages.warnings(outcome.packages).forEach(warn);
       packages.merges().warnings(outcome.packages).forEach(warn);
@@ -146,7 +149,8 @@ public final class Rebase {
           conflicts,
           packages.merges().conflicts(outcome.packages),
           withdrawn,
-          overtaken);
+          overtaken,
+          gaps.list());
     }
   }
 
@@ -191,6 +195,7 @@ public final class Rebase {
       ChangeAccount account,
       GeneratedFiles generated,
       PackageUpgrade upgrade,
+      RebaseGaps gaps,
       RebaseRequest request,
       @Nullable NextVersion next,
       Progress progress)
@@ -207,7 +212,7 @@ public final class Rebase {
         HiddenFiles hidden = new HiddenFiles(mounted);
         AdditionalModules modules = new AdditionalModules(mounted.files());
         HostKeys hostKeys = new HostKeys(mounted.files());
-        BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
+        BootUpdate boot = new BootUpdate(trees, generated, mounted, progress, gaps::addPath);
         upgrade.beforeMerge(mounted);
         MergeApplier applier = new MergeApplier(trees.theirFiles());
         applier.run(steps.before(), mounted.files(), progress);
@@ -251,7 +256,8 @@ public final class Rebase {
     if (!Kernels.of(trees.commonFiles()).equals(Kernels.of(trees.theirFiles()))
         && trees.hasUnmountedKernels()) {
       throw new BadChangeException(
-          "the base image has a new kernel, but the image does not mount the EFI system partition from which it boots; add that partition to its /etc/fstab with 'intarsia edit'");
+          "the base image has a new kernel, but the image does not mount the EFI system partition"
+              + " from which it boots; add that partition to its /etc/fstab with 'intarsia edit'");
     }
     for (String directory : trees.ourSystem().layout().otherFileSystems().keySet()) {
       if (plan.paths().stream().anyMatch(path -> path.startsWith(directory + "/"))
@@ -293,7 +299,8 @@ public final class Rebase {
                   + base.name()
                   + ", so the changes between "
                   + ancestor
-                  + " and that version count as the image's own; try to recover it with 'intarsia undelete'");
+                  + " and that version count as the image's own; try to recover it with 'intarsia"
+                  + " undelete'");
         }
         return new ImageReference(ancestor.image(), ancestor.version());
       }

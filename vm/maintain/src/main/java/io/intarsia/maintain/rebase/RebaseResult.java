@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.PackageChange;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param withdrawn the packages or the base that it brings back after a rollback; the version is
  *     then not released
  * @param overtaken see {@link io.intarsia.library.defaults.ConcurrentVersions#conflict}
+ * @param gaps the changes of the base that were left out, other than conflicts in files
  */
 public record RebaseResult(
     String image,
@@ -31,13 +33,15 @@ public record RebaseResult(
     List<Conflict> conflicts,
     List<PackageConflict> packageConflicts,
     List<String> withdrawn,
-    @Nullable String overtaken) {
+    @Nullable String overtaken,
+    List<Gap> gaps) {
   public RebaseResult {
     merged = List.copyOf(merged);
     packages = List.copyOf(packages);
     conflicts = List.copyOf(conflicts);
     packageConflicts = List.copyOf(packageConflicts);
     withdrawn = List.copyOf(withdrawn);
+    gaps = List.copyOf(gaps);
   }
 
   public boolean hasOpenConflicts() {

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.scan;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.packages.advisory.Severity;
@@ -9,18 +11,23 @@ import java.util.List;
  * What a scan has found.
  *
  * @param findings those that passed the filter, the most urgent first
- * @param gaps why the scan is incomplete, apart from a distribution for which no feed exists
- * @param feedProblems the stale, missing and unreadable advisories, which a download can fix
- * @param warnings for the user, such as about a release past its end of life
+ * @param warnings for the user, such as about an expired exception
  * @param outcome the summary that the store records
  */
 public record VersionScan(
     List<Vulnerability> findings,
-    List<String> gaps,
-    List<String> feedProblems,
+    List<Gap> gaps,
     List<String> warnings,
     ScanOutcome outcome,
     VersionStatus.Scan counts) {
+  /** The stale, missing and unreadable advisories, which a download can fix, unless accepted. */
+  public List<String> feedProblems() {
+    return gaps.stream()
+        .filter(gap -> gap.kind() == GapKind.FEED && !gap.accepted())
+        .map(Gap::reason)
+        .toList();
+  }
+
   /**
    * One advisory for one installed package.
    *

@@ -1,5 +1,8 @@
 package io.intarsia.cli.command.images;
 
+import io.intarsia.catalog.AcceptedGaps;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -42,7 +45,11 @@ public final class RefreshCommand extends LibraryCommand {
   /// @param status `updated`, `unchanged`, `skipped` or `failed`
   /// @param version the version that matches the source
   private record RefreshedJson(
-      String image, String status, @Nullable Long version, @Nullable String problem) {}
+      String image,
+      String status,
+      @Nullable Long version,
+      @Nullable String problem,
+      List<Gap> gaps) {}
 
   public RefreshCommand(Intarsia program) {
     super(
@@ -51,7 +58,8 @@ public final class RefreshCommand extends LibraryCommand {
         "Downloads the image from the same URL and with the same options as last time. A new"
             + " version is stored only if the file has changed and is a plausible successor: a"
             + " complete disk image, and no older release. With --all, a failed download does not"
-            + " stop the other downloads, but the exit status is 1.",
+            + " stop the other downloads, but the exit status is 1. It is 5 if an image that you"
+            + " may change is skipped, because you do not trust its URL.",
         "If you have changed the default version, the download is only a candidate. 'intarsia"
             + " patch' carries your changes over to it.",
         "An image that was checked in with --upstream follows its entry in 'intarsia upstreams',"
@@ -111,7 +119,13 @@ public final class RefreshCommand extends LibraryCommand {
         Source source = new TrustedSources(program).find(last.version(), last.origin());
         if (source == null) {
           program.note("skipped: " + untrusted(last));
-          outcomes.add(new RefreshedJson(image, "skipped", null, untrusted(last)));
+          // Another user's image is none of this user's work.
+          List<Gap> gaps =
+              library.releases().changeable().contains(image) ? List.of(gap(last, "")) : List.of();
+          program.gaps().addShown(gaps);
+          outcomes.add(
+              new RefreshedJson(
+                  image, "skipped", null, untrusted(last), program.gaps().accepted().mark(gaps)));
         } else {
           outcomes.add(refresh(library, last, source));
         }
@@ -121,7 +135,7 @@ public final class RefreshCommand extends LibraryCommand {
         }
         String problem = Failure.of(e).message();
         program.note(image + ": " + problem);
-        outcomes.add(new RefreshedJson(image, FAILED, null, problem));
+        outcomes.add(new RefreshedJson(image, FAILED, null, problem, List.of()));
       }
     }
     return outcomes;
@@ -154,8 +168,8 @@ public final class RefreshCommand extends LibraryCommand {
       }
     }
     return result == null
-        ? new RefreshedJson(image, "unchanged", (long) last.version().version(), null)
-        : new RefreshedJson(image, "updated", (long) result.version(), null);
+        ? new RefreshedJson(image, "unchanged", (long) last.version().version(), null, List.of())
+        : new RefreshedJson(image, "updated", (long) result.version(), null, List.of());
   }
 
   /** An upstream image takes the secret parts of its URLs from its entry. */
@@ -163,7 +177,15 @@ public final class RefreshCommand extends LibraryCommand {
     return last.origin().upstream() == null && last.origin().source().isIncomplete();
   }
 
-  public static String untrusted(LastDownload last) {
+  /** The gap that an untrusted URL leaves, with a suffix for its advice. */
+  public static Gap gap(LastDownload last, String advice) {
+    String image = last.version().image();
+    String reason = "the upstream was not checked: " + untrusted(last) + advice;
+    return Gap.of(GapKind.UPSTREAM, image, null, "upstream", reason)
+        .acceptedBy(AcceptedGaps.OPTION + "=" + image + ":upstream");
+  }
+
+  private static String untrusted(LastDownload last) {
     String image = last.version().image();
     return "the download URL of "
         + last.reference()

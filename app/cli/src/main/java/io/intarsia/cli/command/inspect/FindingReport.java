@@ -1,5 +1,7 @@
 package io.intarsia.cli.command.inspect;
 
+import io.intarsia.catalog.AcceptedGaps;
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.report.HitJson;
 import io.intarsia.command.report.NotExaminedKeys;
 import io.intarsia.command.report.SearchReport;
@@ -9,6 +11,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.scan.ScanResult;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.maintain.scan.ScanSummary;
@@ -42,7 +45,7 @@ final class FindingReport implements ScanVisitor {
   }
 
   /** Streams findings as JSON, and also records them in this report. */
-  ScanVisitor to(JsonOutput json) {
+  ScanVisitor to(JsonOutput json, AcceptedGaps accepted) {
     return new ScanVisitor() {
       @Override
       public void found(SearchHit hit, String finding) {
@@ -52,7 +55,9 @@ final class FindingReport implements ScanVisitor {
 
       @Override
       public void failed(SearchHit hit, String reason) {
-        json.add(new FindingJson(HitJson.of(hit), reason, Optional.of(true), NotExaminedKeys.NONE));
+        List<Gap> gaps = accepted.mark(List.of(ScanResult.failure(hit, reason)));
+        var keys = new NotExaminedKeys(Optional.empty(), Optional.of(gaps));
+        json.add(new FindingJson(HitJson.of(hit), reason, Optional.of(true), keys));
       }
     };
   }
@@ -69,7 +74,7 @@ final class FindingReport implements ScanVisitor {
         .add(hit.version());
   }
 
-  ScanSummary tally(List<ImageReference> scanned, boolean isComplete, List<Unexamined> unexamined) {
+  ScanSummary tally(List<ImageReference> scanned, List<Gap> gaps) {
     Map<ImageReference, List<String>> found = new HashMap<>();
     files.forEach((file, versions) -> {
       String text = file.partitionPath + ": " + file.finding;
@@ -78,9 +83,17 @@ final class FindingReport implements ScanVisitor {
               .computeIfAbsent(new ImageReference(file.image, version), _ -> new ArrayList<>())
               .add(text));
     });
-    ScanSummary tally = new ScanSummary(unexamined);
-    scanned.forEach(
-        version -> tally.add(version, found.getOrDefault(version, List.of()), isComplete));
+    ScanSummary tally = new ScanSummary();
+    for (ImageReference version : scanned) {
+      List<Gap> own =
+          gaps.stream()
+              .filter(gap ->
+                  gap.version() == null
+                      || version.equals(new ImageReference(gap.image(), gap.version())))
+              .toList();
+      tally.add(version, found.getOrDefault(version, List.of()), own.isEmpty());
+      tally.addGaps(version, own);
+    }
     return tally;
   }
 

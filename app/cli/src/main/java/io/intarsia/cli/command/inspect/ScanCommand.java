@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.inspect;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.cli.scan.Advisories;
 import io.intarsia.cli.scan.AdvisoryJson;
 import io.intarsia.cli.scan.AdvisoryReport;
@@ -15,6 +16,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
@@ -31,7 +33,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +94,8 @@ public final class ScanCommand extends LibraryCommand {
                   "--with-version",
                   "TEXT",
                   "Any text that identifies the scanner's current signatures, such as their date."
-                      + " Files already scanned with those signatures are skipped.")
+                      + " Files already scanned with those signatures are skipped. Without it,"
+                      + " every file is scanned again.")
               .defaultValue(""));
 
   private final Argument<Integer> exitCode =
@@ -113,9 +115,9 @@ public final class ScanCommand extends LibraryCommand {
         "Checks the installed packages for known vulnerabilities. The advisories are downloaded"
             + " from osv.dev, or from $INTARSIA_ADVISORY_MIRROR, and cached. Use --with to check"
             + " the files with an external scanner instead, such as ClamAV.",
-        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. A"
-            + " distribution for which no feed exists only causes a warning. See also"
-            + " --exit-code.");
+        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. That"
+            + " includes a distribution without a feed, and a release past its end of life, unless"
+            + " an --ignorefile names it. See also --exit-code.");
     withoutOtherStoreWarning();
     examples(
         "intarsia scan debian",
@@ -128,7 +130,8 @@ public final class ScanCommand extends LibraryCommand {
             "--ignorefile",
             "FILE",
             "Suppress the CVEs and advisories listed in FILE, which has the format of .trivyignore."
-                + " May be repeated.")
+                + " A line such as centos:9 accepts a system that gets no advisories. May be"
+                + " repeated.")
         .auxiliaryTypes(Path.class);
   }
 
@@ -180,10 +183,8 @@ public final class ScanCommand extends LibraryCommand {
         : scanFiles(library, versions, unexamined);
   }
 
-  /** Findings take precedence over an incomplete scan. */
-  private int status(boolean isFound, boolean isComplete) {
-    int found = isFound ? exitCode.get() : ExitStatus.DONE;
-    return found == ExitStatus.DONE && !isComplete ? ExitStatus.INCOMPLETE : found;
+  private int status(boolean isFound) {
+    return isFound ? exitCode.get() : ExitStatus.DONE;
   }
 
   private List<VersionSummary> versions(LibraryServices library) throws IOException {
@@ -217,19 +218,21 @@ public final class ScanCommand extends LibraryCommand {
     try (Advisories source =
         new Advisories(program, advisories.isAbsent() ? List.of() : List.of(advisories.get()))) {
       report =
-          new AdvisoryScan(library, source, program.output().shortening())
+          new AdvisoryScan(
+                  library, source, program.gaps().accepted(), program.output().shortening())
               .run(versions, unexamined.all(), filter);
     }
-    ScanSummary summary = new ScanSummary(unexamined.all());
+    ScanSummary summary = new ScanSummary();
     report.addTo(summary);
     summary.report(library, "", program::note);
+    program.gaps().addShown(report.gaps());
     printResult(new AdvisoryJson(report)::print, new AdvisoryText(report, all.get())::print);
     if (program.json()) {
       report.scope().forEach(program::hint); // programs count the array's elements as findings
     }
     report.warnings().forEach(program::note);
     unexamined.suggestRemedy();
-    return status(report.hasFindings(), report.passesGates());
+    return status(report.hasFindings());
   }
 
   /** Runs the external scanner on the files; returns the exit status. */
@@ -243,8 +246,17 @@ public final class ScanCommand extends LibraryCommand {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        result = library.scan(versions, command, temporary, report.to(json), program.progress());
-        unexamined.elements(FindingReport.FindingJson::none).forEach(json::add);
+        result =
+            library.scan(
+                versions,
+                command,
+                temporary,
+                report.to(json, program.gaps().accepted()),
+                program.progress());
+        unexamined
+            .asGaps(Question.CONTENTS)
+            .elements(FindingReport.FindingJson::none)
+            .forEach(json::add);
         json.endArray();
       }
     } else {
@@ -253,15 +265,14 @@ public final class ScanCommand extends LibraryCommand {
         report.text(text);
       }
     }
-    List<String> notes = new ArrayList<>(result.notes());
-    notes.removeAll(
-        unexamined.warn().all().stream().map(Unexamined::text).collect(Collectors.toSet()));
-    report
-        .tally(versions, notes.isEmpty(), unexamined.all())
-        .report(library, scanner.get(), program::note);
-    for (String note : notes) {
-      program.note("not scanned: " + note);
-    }
+    List<Gap> gaps = program.gaps().accepted().mark(result.gaps());
+    program.gaps().addShown(gaps);
+    Set<Gap> parts =
+        unexamined.warn().all().stream().map(Unexamined::gap).collect(Collectors.toSet());
+    result.gaps().stream()
+        .filter(gap -> !parts.contains(gap))
+        .forEach(gap -> program.note("not scanned: " + gap.warning()));
+    report.tally(versions, gaps).report(library, scanner.get(), program::note);
     program.note(
         "scanned "
             + result.scanned()
@@ -270,6 +281,6 @@ public final class ScanCommand extends LibraryCommand {
             + " distinct files ("
             + Sizes.text(result.scannedBytes())
             + ")");
-    return status(!report.isEmpty(), result.notes().isEmpty());
+    return status(!report.isEmpty());
   }
 }

@@ -7,6 +7,7 @@ import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.bytes.work.Waits;
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.cli.command.BootArtifacts;
 import io.intarsia.cli.command.images.LastDownload;
@@ -127,11 +128,15 @@ final class HostPatchOperations implements PatchOperations {
   }
 
   private @Nullable Source trustedSource(LastDownload last) throws IOException {
-    Source source = new TrustedSources(program).find(last.version(), last.origin());
-    if (source == null) {
-      warnOnce("the upstream was not checked: " + RefreshCommand.untrusted(last) + " as root");
-    }
-    return source;
+    return new TrustedSources(program).find(last.version(), last.origin());
+  }
+
+  @Override
+  public List<Gap> upstreamGaps(String image) throws IOException {
+    LastDownload last = LastDownload.of(library, image);
+    return last == null || trustedSource(last) != null
+        ? List.of()
+        : List.of(RefreshCommand.gap(last, " as root"));
   }
 
   @Override
@@ -193,7 +198,7 @@ final class HostPatchOperations implements PatchOperations {
     result.packageConflicts().stream()
         .filter(each -> each.resolution() == null)
         .forEach(each -> conflicts.add("package " + each.name()));
-    return new Rebased(reference(created), conflicts);
+    return new Rebased(reference(created), conflicts, result.gaps());
   }
 
   @Override

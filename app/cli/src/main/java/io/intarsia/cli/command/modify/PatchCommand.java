@@ -3,6 +3,8 @@ package io.intarsia.cli.command.modify;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.PatchOption;
 import io.intarsia.cli.command.BackendArguments;
@@ -98,7 +100,7 @@ public final class PatchCommand extends ImageOptionsCommand {
             + " it requires a --release token.",
         "The exit status is 0 if all images are current, 4 if only --dry-run, --keep-default or a"
             + " waiting candidate prevented that, and otherwise 1. An update that was left out, or"
-            + " a stale or missing feed, turns 0 and 4 into 5.");
+            + " an incomplete scan, turns 0 and 4 into 5.");
     runsPrograms();
     examples(
         "intarsia patch --derived-from debian",
@@ -133,13 +135,7 @@ public final class PatchCommand extends ImageOptionsCommand {
     if (saves()) {
       return save(library, names.get());
     }
-    var options =
-        new PatchOptions(
-            dryRun.get(),
-            keepDefault.get(),
-            retry.get(),
-            !noRefresh.get(),
-            ImageOptions.NONE.overriddenBy(givenOptions()));
+    PatchOptions options = options();
     Family family = new Family(library);
     List<String> images = images(library, family);
     for (String image : images) {
@@ -149,7 +145,6 @@ public final class PatchCommand extends ImageOptionsCommand {
       }
     }
     List<PatchOutcome> outcomes;
-    int status;
     try (LiveImages live = new LiveImages(library);
         VersionScanner scanner = scanner();
         PackageCache cache = new PackageCache(BackendArguments.temporary(program))) {
@@ -167,10 +162,14 @@ public final class PatchCommand extends ImageOptionsCommand {
       if (!dryRun.get()) {
         PatchTimer.recordRun(program, library, images);
       }
-      status = status(outcomes, run.hadFeedProblems());
     }
+    List<Gap> gaps = outcomes.stream().flatMap(each -> each.gaps().stream()).toList();
+    outcomes.forEach(
+        each -> program.gaps().addShown(Omission.gaps(each.from().name(), each.omissions())));
+    program.gaps().addAll(gaps);
+    int status = status(outcomes, gaps);
     printReport(
-        status == ExitStatus.DONE,
+        status == ExitStatus.DONE && !Gap.anyOpen(gaps),
         json -> json.array(outcomes, PatchReport::json),
         text -> PatchReport.text(text, outcomes));
     if (names.get().isEmpty()
@@ -178,6 +177,16 @@ public final class PatchCommand extends ImageOptionsCommand {
       program.note("to leave out an unsupported image, run 'intarsia patch NAME --save --exclude'");
     }
     return status;
+  }
+
+  private PatchOptions options() throws IOException {
+    return new PatchOptions(
+        dryRun.get(),
+        keepDefault.get(),
+        retry.get(),
+        !noRefresh.get(),
+        ImageOptions.NONE.overriddenBy(givenOptions()),
+        program.gaps().accepted());
   }
 
   private static int defaultJobs() {
@@ -204,32 +213,31 @@ public final class PatchCommand extends ImageOptionsCommand {
     return new VersionScanner(program, given);
   }
 
-  /** The stale, missing and unreadable feeds that a run would report. Records no scan. */
+  /** The open gaps that the scans of a run would have, such as stale feeds. Records no scan. */
   public Set<String> feedProblems() throws IOException {
     Set<String> problems = new TreeSet<>();
     try (LibraryServices library = super.open();
         VersionScanner scanner = scanner()) {
       if (!library.releases().changeable().isEmpty()) {
         for (String image : images(library, new Family(library))) {
-          FindingFilter all = FindingFilter.except(List.of(), List.of());
-          problems.addAll(
-              scanner.scan(library, new ImageReference(image, null), all).feedProblems());
+          FindingFilter filter = options().over(library.releases().options(image)).filter(image);
+          scanner.scan(library, new ImageReference(image, null), filter).gaps().stream()
+              .filter(gap -> !gap.accepted())
+              .forEach(gap -> problems.add(gap.text()));
         }
       }
     }
     return problems;
   }
 
-  private static int status(List<PatchOutcome> outcomes, boolean hadFeedProblems) {
+  private static int status(List<PatchOutcome> outcomes, List<Gap> gaps) {
     var open =
         outcomes.stream().map(PatchOutcome::result).filter(each -> !each.isUpdated()).toList();
     if (!open.stream().allMatch(PatchAttempt.Result::isDeferred)) {
       return ExitStatus.FAILED;
     }
-    if (hadFeedProblems || !outcomes.stream().allMatch(PatchOutcome::isComplete)) {
-      return ExitStatus.INCOMPLETE;
-    }
-    return open.isEmpty() ? ExitStatus.DONE : ExitStatus.UPDATES_PENDING;
+    // An open gap outranks pending updates.
+    return open.isEmpty() || Gap.anyOpen(gaps) ? ExitStatus.DONE : ExitStatus.UPDATES_PENDING;
   }
 
   private List<String> images(LibraryServices library, Family family) throws IOException {

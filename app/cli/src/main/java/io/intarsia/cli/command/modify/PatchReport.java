@@ -36,7 +36,7 @@ final class PatchReport {
     StatusReport.scan(json, "scanBefore", outcome.before());
     StatusReport.scan(json, "scanAfter", outcome.after().scan());
     StatusReport.boot(json, outcome.after().boot());
-    json.endObject();
+    json.putGaps(outcome.gaps()).endObject();
   }
 
   private static @Nullable Long number(@Nullable Integer value) {
@@ -86,7 +86,7 @@ final class PatchReport {
       remarks.add(image + ": " + outcome.reason());
     }
     List<Omission> others =
-        outcome.omissions().stream().filter(each -> !each.needsAction()).toList();
+        outcome.omissions().stream().filter(each -> each.gap(image) == null).toList();
     if (!others.isEmpty()) {
       remarks.add(image + ": " + OmissionText.of(others));
     }

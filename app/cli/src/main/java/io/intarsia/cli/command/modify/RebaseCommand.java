@@ -37,22 +37,26 @@ public final class RebaseCommand extends DiskServingCommand {
           Converters::name,
           "Rebase every image that is derived from an outdated version of BASE.");
   private final Argument<Boolean> ours =
-      flag("--ours", "Resolve conflicts by keeping the derived image's copy.");
+      flag(
+          "--ours",
+          "Resolve conflicts by keeping the derived image's copy, and accept that it lacks changes"
+              + " of the base.");
   private final Argument<Boolean> theirs =
       flag("--theirs", "Resolve conflicts by taking the base image's copy.");
   private final Argument<String> command =
       option(
           "--resolve",
           "COMMAND",
-          "Resolve conflicts by running COMMAND. Like 'git merge-file', COMMAND receives three copies of the file:"
-              + " the derived image's, the old base's and the new base's. COMMAND must write the result to the first"
-              + " copy.");
+          "Resolve conflicts by running COMMAND. Like 'git merge-file', COMMAND receives three"
+              + " copies of the file: the derived image's, the old base's and the new base's."
+              + " COMMAND must write the result to the first copy.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =
       flag(
           "--online",
-          "Let the package manager use the network, for example to upgrade packages that the base image does not have.");
+          "Let the package manager use the network, for example to upgrade packages that the base"
+              + " image does not have.");
   private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
   private final Argument<String> message = messageOption();
@@ -63,13 +67,18 @@ public final class RebaseCommand extends DiskServingCommand {
     super(
         program,
         "Apply a base image's updates to a derived image.",
-        "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
-            + " the image. The updated packages come from the base image, not from the network. The image keeps its"
-            + " host name, keys and logs.",
-        "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept, the new version does not become the default, and"
-            + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.",
-        "If the rebase undoes a rollback, or the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
-            + " With a server as the store, the rebase runs on this host, and only the changes are sent.");
+        "The result is stored as a new version of the derived image. To upgrade packages, Intarsia"
+            + " runs apt, dnf, yum or zypper inside the image. The updated packages come from the"
+            + " base image, not from the network. The image keeps its host name, keys and logs.",
+        "A conflict occurs when a file has changed in both images, except on separate lines of a"
+            + " text file. By default, the derived image's copy is kept, the new version does not"
+            + " become the default, and the exit status is 1. To resolve conflicts, use --ours,"
+            + " --theirs or --resolve. If the image keeps a package that it does not hold, or a"
+            + " boot loader, instead of the base's, the version is released, and the exit status is"
+            + " 5.",
+        "If the rebase undoes a rollback, or the image gains a version or its default changes"
+            + " meanwhile, the result does not become the default, and the exit status is 1. With a"
+            + " server as the store, the rebase runs on this host, and only the changes are sent.");
     runsPrograms();
     examples(
         "intarsia rebase web --onto debian --dry-run",
@@ -191,6 +200,7 @@ public final class RebaseCommand extends DiskServingCommand {
 
   /** Precedes the report, so that a JSON document includes the warnings. */
   private void warn(LibraryServices library, RebaseResult result) throws IOException {
+    program.gaps().addAll(result.gaps());
     if (!result.withdrawn().isEmpty()) {
       program.note(
           "this rebase of %s brings back what was rolled back: %s"
@@ -226,7 +236,7 @@ public final class RebaseCommand extends DiskServingCommand {
               warn(library, result);
             }
             if (program.json()) {
-              RebaseReport.json(json, outcome);
+              RebaseReport.json(json, outcome, program.gaps().accepted());
             } else if (result == null) {
               program.note(outcome.image() + " was not rebased: " + outcome.problem());
             } else if (!program.isQuiet() || !isRoutine(result)) {

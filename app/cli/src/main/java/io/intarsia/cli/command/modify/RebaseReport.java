@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
@@ -29,13 +30,14 @@ final class RebaseReport {
   }
 
   /** Writes the outcome for one of several images, which may be a failure. */
-  static void json(JsonOutput json, DerivedImages.Outcome outcome) {
+  static void json(JsonOutput json, DerivedImages.Outcome outcome, AcceptedGaps accepted) {
     RebaseResult result = outcome.result();
     json.object();
     if (result == null) {
       json.put("rebased", outcome.image());
     } else {
       fields(json, result);
+      json.putGaps(accepted.mark(result.gaps()));
     }
     json.put("problem", outcome.problem()).endObject();
   }

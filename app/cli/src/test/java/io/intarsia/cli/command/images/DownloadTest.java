@@ -407,7 +407,14 @@ class DownloadTest {
     mirror.put("/disk.img", disk(2));
     mirror.requests.clear();
     assertThat(failure("refresh", "a")).contains("--trust");
-    assertThat(Run.good(home, "refresh", "--all").err()).contains("skipped");
+    Run skipping = Run.at(home, "--json", "refresh", "--all");
+    assertThat(skipping.status()).isEqualTo(5);
+    assertThat(skipping.err()).contains("skipped", "--allow-incomplete=a:upstream");
+    assertThat(
+            Run.json(home, "refresh", "--all", "--allow-incomplete=a:upstream")
+                .at("/0/gaps/0/kind")
+                .asString())
+        .isEqualTo("upstream");
     assertThat(mirror.requests).isEmpty();
     Run.good(home, "refresh", "a", "--trust");
     assertStored("a", 2);

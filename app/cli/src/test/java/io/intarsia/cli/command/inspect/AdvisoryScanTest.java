@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Mirror;
+import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.Transcript;
 import io.intarsia.command.AdvisoryMirror;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.server.alert.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +33,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the scan guide's transcripts, and follows findings through a family of images. */
 @Tag("slow")
 class AdvisoryScanTest {
+  private static final String ADVISORY =
+      """
+      advisory() { # ID ECOSYSTEM NAME FIXED SEVERITY CVE
+        put osv/$1.json '{"id":"'$1'","modified":"'$(date -u +%FT%TZ)'","aliases":['${6:+'"'$6'"'}'],
+          "database_specific":{"severity":"'$5'"},"affected":[{"package":{"ecosystem":"'$2'","name":"'$3'"},
+          "ranges":[{"type":"ECOSYSTEM","events":[{"introduced":"0"}'${4:+,'{"fixed":"'$4'"}'}']}]}]}'
+      }
+      """;
+
   private static final String FILES =
       """
       deb() { # DIRECTORY NAME SOURCE VERSION
@@ -40,11 +56,6 @@ class AdvisoryScanTest {
       debian() { # DIRECTORY RELEASE OPENSSH
         put $1/etc/os-release ID=debian VERSION_ID=$2; deb $1 zlib1g zlib 1:1.2.13.dfsg-1
         for part in client server; do deb $1 openssh-$part openssh 1:9.2p1-$3; done; ext4 $1
-      }
-      advisory() { # ID ECOSYSTEM NAME FIXED SEVERITY CVE
-        put osv/$1.json '{"id":"'$1'","modified":"'$(date -u +%FT%TZ)'","aliases":['${6:+'"'$6'"'}'],
-          "database_specific":{"severity":"'$5'"},"affected":[{"package":{"ecosystem":"'$2'","name":"'$3'"},
-          "ranges":[{"type":"ECOSYSTEM","events":[{"introduced":"0"}'${4:+,'{"fixed":"'$4'"}'}']}]}]}'
       }
       for app in admin shop; do
         put web/srv/$app/node_modules/minimist/package.json '{"name":"minimist","version":"1.2.5"}'
@@ -67,6 +78,9 @@ class AdvisoryScanTest {
       advisory DEBIAN-CVE-2023-45853 Debian:12 zlib
       advisory GHSA-xvch-5gv4-984h npm minimist 1.2.6 CRITICAL CVE-2021-44906
       python3 -m zipfile -c Debian.zip osv/D*; python3 -m zipfile -c npm.zip osv/GHSA*
+      debian ended 10 2; mv osv current; cp -r current osv; advisory DSA-0 Debian:10 gone 1
+      sed -i 's/"modified":"..../"modified":"2020/' osv/DSA-0.json osv/GHSA*
+      sed -i 's/"modified":\\("[^"]*"\\)/&,"published":\\1/' osv/*; mv osv aged; mv current osv
       """;
 
   @TempDir static Path files = Path.of("");
@@ -74,7 +88,7 @@ class AdvisoryScanTest {
 
   @BeforeAll
   static void createFiles() throws IOException {
-    DiskScript.run(files, FILES);
+    DiskScript.run(files, ADVISORY + FILES);
   }
 
   @Test
@@ -184,14 +198,61 @@ class AdvisoryScanTest {
     assertThat(run.text()).contains("not checked: web@1: the npm feed is stale");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "mint, no-feed, linuxmint:22, --ignorefile=",
+    "ended, end-of-life, debian:10, --ignorefile=",
+    "uncovered, unchecked-packages, Debian, --allow-incomplete=",
+    "web, feed, npm, --allow-incomplete="
+  })
+  void aGapFailsTheScanAndRaisesAnAlertUntilItIsAccepted(
+      String disk, String kind, String name, String option) throws Exception {
+    checkIn(disk + " vm");
+    String feeds = "--advisories=" + files.resolve("aged");
+    boolean isLine = option.equals("--ignorefile=");
+    String acceptance = isLine ? "the line " + name + " in --ignorefile" : option + name;
+    Path lines = Files.writeString(home.resolve("ignore"), name + " exp:2099-01-01");
+    Path expired = Files.writeString(home.resolve("expired"), name + " exp:2020-01-01");
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        PageVisitor server = new PageVisitor(library, Principal.ofProcess())) {
+      for (Object store : List.of(home.resolve(".intarsia"), server.url())) {
+        Run run =
+            Run.at(
+                home, "--store=" + store, "--json", "scan", "vm", feeds, "--ignorefile=" + expired);
+        assertThat(run.status()).as(run.err()).isEqualTo(5);
+        assertThat(run.err()).contains("to accept that, use " + acceptance);
+        JsonNode gap = JsonMapper.shared().readTree(run.text()).findValue("gaps").get(0);
+        assertThat(gap.get("kind").asString()).isEqualTo(kind);
+        assertThat(scanAlerts(library)).contains("was not checked completely", acceptance);
+        assertThat(Run.good(home, "show", "vm").text()).contains("incomplete");
+
+        Run.good(home, "--store=" + store, "scan", "vm", feeds, option + (isLine ? lines : name));
+        assertThat(scanAlerts(library)).doesNotContain("was not checked");
+      }
+    }
+  }
+
+  private static String scanAlerts(Library library) throws IOException {
+    return HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts().stream()
+        .filter(alert -> alert.kind() == Alert.Kind.SCAN)
+        .toList()
+        .toString();
+  }
+
   @Test
-  void aDistributionWithoutAFeedOnlyWarnsButIsNotRecordedAsClean() {
-    checkIn("mint mint", "uncovered uncovered");
-    Run run = Run.good(home, "scan", "mint");
-    assertThat(run.err()).contains("mint@1: not checked: 1 package", "no feed exists");
-    assertThat(Run.good(home, "show", "mint").text()).contains("incomplete");
-    String advisories = "--advisories=" + files.resolve("osv");
-    assertThat(Run.at(home, "scan", "--all", advisories).status()).isEqualTo(5);
+  void anAcceptedFindingCountsAsNewOnceItIsMoreUrgent() throws IOException {
+    checkIn("new debian");
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      var stored = LocalServices.of(library).findings();
+      List<Boolean> stayed = new ArrayList<>();
+      for (String change : List.of("'' MEDIUM", "'' LOW", "'' HIGH", "1:2 HIGH", "1:3 HIGH")) {
+        DiskScript.run(home, ADVISORY + "advisory CVE-2030-1 Debian:12 zlib " + change);
+        Run.good(home, "scan", "debian", "--advisories=" + home.resolve("osv"));
+        stayed.add(stored.list().getFirst().isAccepted());
+        stored.accept("debian", stored.list().getFirst().key(), true);
+      }
+      assertThat(stayed).containsExactly(false, true, false, false, true);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.tree.TreeEntry;
 import io.intarsia.maintain.agent.ImageFile;
+import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.rebase.files.BootFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.Change;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -34,18 +36,28 @@ public final class BootUpdate {
   private final GeneratedFiles generated;
   private final OpenSystem mounted;
   private final Progress progress;
+  private final BiConsumer<String, String> skipped;
   private final BootSnapshot start;
   private Set<String> installed = Set.of();
   private Set<String> written = Set.of();
 
-  /** Must be created before the packages are installed. */
+  /**
+   * Must be created before the packages are installed.
+   *
+   * @param skipped gets each path that is not brought up to date, and the reason
+   */
   public BootUpdate(
-      ThreeTrees trees, GeneratedFiles generated, OpenSystem mounted, Progress progress)
+      ThreeTrees trees,
+      GeneratedFiles generated,
+      OpenSystem mounted,
+      Progress progress,
+      BiConsumer<String, String> skipped)
       throws IOException {
     this.trees = trees;
     this.generated = generated;
     this.mounted = mounted;
     this.progress = progress;
+    this.skipped = skipped;
     this.start = BootSnapshot.of(mounted.files());
   }
 
@@ -71,7 +83,29 @@ public final class BootUpdate {
     for (String path : BootSnapshot.of(mounted.files()).ofKind(BootFile.KERNEL_COPY)) {
       updateCopy(path, copied.contains(path));
     }
-    LoaderEntries.mergeArguments(trees, mounted, copied, this::warn);
+    LoaderEntries.mergeArguments(trees, mounted, copied, skipped);
+    reportSyslinux(plan);
+  }
+
+  /** Its boot code differs between builds anyway, so only its modules show a new version. */
+  private void reportSyslinux(MergePlan plan) throws IOException {
+    for (Change change : plan.changes()) {
+      String path = change.path();
+      DirectoryEntry our = path.endsWith(".c32") ? trees.ourFiles().stored(path) : null;
+      DirectoryEntry their = our == null ? null : trees.theirFiles().stored(path);
+      if (our != null
+          && their != null
+          && !EntryDifference.haveSameContent(our, their)
+          && generated.belongsToInstalledLoader(path)
+          && !written.contains(path)) {
+        String directory = RawText.decode(path.substring(0, path.lastIndexOf('/')));
+        skipped.accept(
+            directory,
+            "the base image has another Syslinux than "
+                + directory
+                + "; to install it, run extlinux in the guest");
+      }
+    }
   }
 
   private void generate(List<String> tasks, UpgradeOptions options) throws IOException {
@@ -87,7 +121,15 @@ public final class BootUpdate {
             "a program in the image could not generate its boot files or caches (see its output above); the image was not changed. Correct its settings with 'intarsia edit %s --test-boot --chroot -- COMMAND'"
                 .formatted(trees.ours().name()));
       }
-      directory.output().lines().forEach(this::warn);
+      List<String> left = directory.output().lines().toList();
+      for (String loader : generated.loaderDirectories()) {
+        if (left.contains(loader)) {
+          skipped.accept(
+              loader,
+              "the image now has a newer GRUB than %s; to install it, run %s-install in the guest"
+                  .formatted(loader, loader.startsWith("/boot/grub2") ? "grub2" : "grub"));
+        }
+      }
     }
   }
 
@@ -191,7 +233,8 @@ public final class BootUpdate {
     if (isNeeded && trees.isRebuilt()) {
       warn(
           path
-              + " was copied from the base image, because the image has neither update-initramfs nor dracut; check the result with 'intarsia test-boot'");
+              + " was copied from the base image, because the image has neither update-initramfs"
+              + " nor dracut; check the result with 'intarsia test-boot'");
     }
     return isNeeded;
   }

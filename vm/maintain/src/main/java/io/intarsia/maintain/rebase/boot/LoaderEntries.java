@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase.boot;
 
+import io.intarsia.maintain.agent.RawText;
 import io.intarsia.maintain.rebase.files.BootFile;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
@@ -10,7 +11,7 @@ import io.intarsia.maintain.system.ReplacedFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Merges the kernel arguments in boot loader entries. A merge of files cannot: a new kernel's entry
@@ -33,7 +34,7 @@ final class LoaderEntries {
 
   /** The entries in {@code copied} come from the base. */
   static void mergeArguments(
-      ThreeTrees trees, OpenSystem mounted, Set<String> copied, Consumer<String> warnings)
+      ThreeTrees trees, OpenSystem mounted, Set<String> copied, BiConsumer<String, String> skipped)
       throws IOException {
     List<String> common = arguments(trees.commonSystem().newestLoaderEntry());
     List<String> ours = arguments(trees.ourSystem().newestLoaderEntry());
@@ -57,8 +58,9 @@ final class LoaderEntries {
                     SequenceMerge.OPTIONS.merge(
                         common, own, copied.contains(path) ? line.words() : theirs);
                 if (words == null) {
-                  warnings.accept(
-                      path
+                  skipped.accept(
+                      RawText.decode(path),
+                      RawText.decode(path)
                           + " has the image's kernel arguments, which conflict with the base's: "
                           + String.join(" ", theirs));
                 }

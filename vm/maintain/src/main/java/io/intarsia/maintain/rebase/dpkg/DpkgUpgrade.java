@@ -74,6 +74,14 @@ public final class DpkgUpgrade implements PackageUpgrade {
   }
 
   @Override
+  public List<String> keptBack(List<PackageChange> changes) {
+    Set<String> skipped = new TreeSet<>(choice.added());
+    skipped.addAll(choice.replaced());
+    changes.forEach(each -> skipped.remove(each.name()));
+    return List.copyOf(skipped);
+  }
+
+  @Override
   public List<String> warnings(List<PackageChange> changes) throws IOException {
     return DpkgWarnings.of(choice, trees, changes);
   }

@@ -9,32 +9,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Warns about packages that an upgrade skipped or installed incompletely. */
+/** Warns about packages that an upgrade installed incompletely. */
 final class DpkgWarnings {
   private DpkgWarnings() {}
 
   static List<String> of(PackageChoice choice, ThreeTrees trees, List<PackageChange> changes)
       throws IOException {
-    Set<String> skipped = new TreeSet<>(choice.added());
-    skipped.addAll(choice.replaced());
     Set<String> incomplete = new TreeSet<>();
     for (PackageChange each : changes) {
-      skipped.remove(each.name());
       DpkgPackage their = choice.theirs().installed(each.name());
       if (their != null && their.version().equals(each.to()) && lacksFiles(choice, trees, their)) {
         incomplete.add(each.name());
       }
     }
     List<String> notes = new ArrayList<>();
-    if (!skipped.isEmpty()) {
-      notes.add(
-          "the image's pins, holds or dependencies prevented apt from applying these packages of the base image: "
-              + String.join(", ", skipped));
-    }
     if (!incomplete.isEmpty()) {
       notes.add(
           "these packages are incomplete because the base image lacks some of their files, usually"
-              + " due to dpkg's path-exclude; restore the files with 'apt-get install --reinstall': "
+              + " due to dpkg's path-exclude; restore the files with 'apt-get install --reinstall':"
+              + " "
               + String.join(", ", incomplete));
     }
     return notes;

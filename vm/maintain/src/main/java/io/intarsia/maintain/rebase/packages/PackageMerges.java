@@ -1,11 +1,13 @@
 package io.intarsia.maintain.rebase.packages;
 
+import io.intarsia.maintain.rebase.merge.Conflict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -39,6 +41,16 @@ public record PackageMerges(
       }
     });
     return conflicts;
+  }
+
+  /** The conflicts in which the image's choice has prevailed, although nothing holds it. */
+  public List<PackageConflict> keptWithoutHold(List<PackageChange> changes) {
+    SortedMap<String, PackageMerge> free = new TreeMap<>(bySlot);
+    free.values().removeIf(merge -> merge.mark() == PackageMerge.Mark.HELD);
+    return new PackageMerges(free, slotOf)
+        .conflicts(changes).stream()
+            .filter(each -> each.resolution() == Conflict.Resolution.OURS)
+            .toList();
   }
 
   /** Names the packages that stay older than in the base, and that no conflict mentions. */

@@ -28,14 +28,23 @@ public interface PackageUpgrade {
       OpenSystem mounted, MergePlan merged, UpgradeOptions options, Progress progress)
       throws IOException;
 
-  /** Names the packages that these changes skip or leave incomplete. */
+  /** The base's packages that these changes skip, apart from the locked ones. */
+  List<String> keptBack(List<PackageChange> changes) throws IOException;
+
+  /** Whether the image has locked a package, or has a newer one beside which it would go. */
+  default boolean needsNoUpdate(String name) throws IOException {
+    return false;
+  }
+
+  /** Names the packages that these changes leave incomplete, or skip because of a lock. */
   List<String> warnings(List<PackageChange> changes) throws IOException;
 
   static BadChangeException unwantedRemovals(Collection<String> names) {
     return new BadChangeException(
         "the rebase would remove "
             + String.join(", ", names)
-            + ", because the base image has no compatible version of these packages. Use --online to fetch them from the image's repositories, or --allow-removals to remove them."
+            + ", because the base image has no compatible version of these packages. Use --online"
+            + " to fetch them from the image's repositories, or --allow-removals to remove them."
             + " Alternatively, hold or lock the packages that they depend on");
   }
 }

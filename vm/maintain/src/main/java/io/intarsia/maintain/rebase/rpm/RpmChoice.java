@@ -149,6 +149,19 @@ final class RpmChoice {
         : Mark.NONE;
   }
 
+  boolean hasNewerKernel(String name) throws IOException {
+    for (RpmPackage their : theirSlots.values()) {
+      if (their.name().equals(name) && isInstallOnly(key(their)) && isSuperseded(their)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean hasLock(String name) {
+    return ourLocks.contains(name);
+  }
+
   /** The package managers apply version locks themselves, but not to removals. */
   private boolean isLocked(RpmPackage our) {
     return ourLocks.contains(our.name())

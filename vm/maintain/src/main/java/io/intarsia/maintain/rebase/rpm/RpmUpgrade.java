@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Upgrades a mounted RPM system from the new base's rebuilt packages. */
@@ -124,7 +125,8 @@ public final class RpmUpgrade implements PackageUpgrade {
                   + archive.pkg().name()
                   + ", because "
                   + file.path()
-                  + " is not on the file systems in the base image's /etc/fstab; install that version in the image with 'edit --chroot' first");
+                  + " is not on the file systems in the base image's /etc/fstab; install that"
+                  + " version in the image with 'edit --chroot' first");
         }
       }
     }
@@ -188,18 +190,30 @@ public final class RpmUpgrade implements PackageUpgrade {
   }
 
   @Override
+  public List<String> keptBack(List<PackageChange> changes) {
+    return skipped(changes).filter(name -> !choice.hasLock(name)).toList();
+  }
+
+  @Override
+  public boolean needsNoUpdate(String name) throws IOException {
+    return choice.hasLock(name) || choice.hasNewerKernel(name);
+  }
+
+  private Stream<String> skipped(List<PackageChange> changes) {
+    return choice.wanted().stream()
+        .filter(each -> !choice.isInstalledBy(changes, each))
+        .map(RpmPackage::name)
+        .distinct();
+  }
+
+  @Override
   public List<String> warnings(List<PackageChange> changes) {
     List<String> all = new ArrayList<>(warnings);
-    List<String> skipped =
-        choice.wanted().stream()
-            .filter(each -> !choice.isInstalledBy(changes, each))
-            .map(RpmPackage::name)
-            .distinct()
-            .toList();
-    if (!skipped.isEmpty()) {
+    List<String> locked = skipped(changes).filter(choice::hasLock).toList();
+    if (!locked.isEmpty()) {
       all.add(
-          "the image's locks, excludes or dependencies kept back these packages of the base image: "
-              + String.join(", ", skipped));
+          "the image's locks kept back these packages of the base image: "
+              + String.join(", ", locked));
     }
     return all;
   }

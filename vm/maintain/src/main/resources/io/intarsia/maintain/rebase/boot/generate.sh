@@ -1,5 +1,6 @@
-# Generates files with the system's own programs. Prints warnings; other output is shown only on
-# failure. Each argument is a command: a program or one of the functions below, with its arguments.
+# Generates files with the system's own programs. Prints the directory of each boot loader that it
+# cannot replace; other output is shown only on failure.
+# Each argument is a command: a program or one of the functions below, with its arguments.
 # shellcheck shell=sh
 log=/run/generate.log
 
@@ -82,7 +83,7 @@ loader() { # MODULE_DIRECTORY [ESP]
   case $grub:${1##*/}:$disk:$2 in
     *:i386-pc:/dev/*:*) "$grub-install" --target=i386-pc --force "$disk" ;;
     grub:*-efi:/dev/*:/*) efi_loader "${1##*/}" "$2" ;;
-    *) echo "the image now has a newer GRUB than $1; to install it, run $grub-install in the guest" >&3 ;;
+    *) echo "$1" >&3 ;;
   esac
 }
 

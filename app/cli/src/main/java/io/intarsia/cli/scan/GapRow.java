@@ -1,5 +1,6 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.ImageReference;
@@ -11,25 +12,27 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Something that was not checked.
+ * A row of the report: the gaps that have the same reason, and the packages that they leave out.
  *
- * @param file an unreadable advisory file, or "" if the gap concerns images
- * @param isTolerated whether it only causes a warning, because no feed exists that could close it
+ * @param file an unreadable advisory file, or "" if the gaps concern images
  * @param systemPackages their names and versions
  * @param libraries their names, versions and files
  */
-record Gap(
-    String file,
-    String reason,
-    boolean isTolerated,
-    List<ImageReference> images,
-    Set<String> systemPackages,
-    Set<String> libraries) {
+record GapRow(
+    String file, String reason, List<Gap> gaps, Set<String> systemPackages, Set<String> libraries) {
   /** A distribution without a feed would otherwise fill the screen. */
   private static final int MAX_SHOWN = 10;
 
-  Gap(String file, String reason, boolean isTolerated) {
-    this(file, reason, isTolerated, new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
+  GapRow(String file, String reason) {
+    this(file, reason, new ArrayList<>(), new TreeSet<>(), new TreeSet<>());
+  }
+
+  List<ImageReference> images() {
+    return gaps.stream()
+        .filter(gap -> gap.version() != null)
+        .map(gap -> new ImageReference(gap.image(), gap.version()))
+        .distinct()
+        .toList();
   }
 
   void add(InstalledPackage each) {
@@ -49,7 +52,7 @@ record Gap(
     List<String> lines = new ArrayList<>();
     lines.add(
         file.isEmpty()
-            ? shortening.line("not checked: ", VersionNumbers.byImage(images), ": " + reason)
+            ? shortening.line("not checked: ", VersionNumbers.byImage(images()), ": " + reason)
             : "not checked: " + file + ": " + reason);
     int shown = shortening.omitsRows() ? MAX_SHOWN : systemPackages.size();
     Stream.concat(libraries.stream(), systemPackages.stream().limit(shown))
