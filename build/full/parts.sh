@@ -282,7 +282,7 @@ interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessT
 interop_part other '*'
 part interop/vm-backend tools 'program tests:interop' "program junit interop 'interop/modify/.*Test' -Dintarsia.backend=vm"
 
-for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b ad445ae0; do
+for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b ad445ae0 3fc57543; do
   part earlier/$commit "commit:$commit tools procps:pgrep" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
 done
 

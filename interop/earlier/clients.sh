@@ -1,14 +1,14 @@
 #!/bin/bash
 # clients.sh [COMMIT]: tests the program of this tree with the stores, server and client of an earlier release.
 #
-# It opens stores that the earlier program wrote, with live images, mirrors and, as root, a live directory, and refuses that program's server.
-# A client of the last release gets the same answers from both servers. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
+# It opens stores that the earlier program wrote, with live images, mirrors and, as root, a live directory, and refuses a server before the last.
+# The clients and servers of this tree and the last release give the same answers in any pair. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
 #
 # COMMIT is a released one (default: the last). EARLIER names its program if that is built already. INTARSIA_COMMAND selects the current one.
 set -u
 here=$(cd -- "$(dirname -- "$0")" && pwd -P)
 home=${here%/interop/earlier}
-last=ad445ae0
+last=3fc57543
 commit=${1:-$last}
 new=${INTARSIA_COMMAND:-$home/intarsia}
 old=${EARLIER:-}
@@ -233,7 +233,7 @@ refused() {
   check "the refused command changes nothing" "$old" --store "$store" show web
 }
 
-refused
+[ "$commit" = $last ] || refused
 stored
 export INTARSIA_KEY_COMMAND="cat $work/key"
 stored --encrypt
@@ -241,11 +241,12 @@ unset INTARSIA_KEY_COMMAND
 
 [ "$commit" = $last ] || exit $faults
 days=()
-for who in "old old" "old new"; do
+for who in "old old" "old new" "new old"; do
   # shellcheck disable=SC2086
   day $who &
   days+=($!)
 done
 for each in "${days[@]}"; do wait "$each" || faults=1; done
 check "its client gets from this server what it got" "$here/answers.py" "$work/old-old/answers" "$work/old-new/answers"
+check "this client gets the same from its server" "$here/answers.py" "$work/old-old/answers" "$work/new-old/answers"
 exit $faults

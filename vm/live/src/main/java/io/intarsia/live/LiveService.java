@@ -52,7 +52,7 @@ public interface LiveService extends AutoCloseable {
     return remote != null ? remote : new LiveImages(library);
   }
 
-  @Remote(name = "live", needs = Permission.READ)
+  @Remote(name = "live", needs = Permission.OWNER)
   List<LiveImage> list() throws IOException;
 
   /** Throws {@link LibraryException} if there is no such live image. */

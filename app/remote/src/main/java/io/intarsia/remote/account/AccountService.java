@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public interface AccountService extends AutoCloseable {
 
   /** All accounts, sorted by name, for administrators; otherwise the caller's own. */
-  @Remote(name = "users", needs = Permission.READ)
+  @Remote(name = "users", needs = Permission.ADMINISTRATOR)
   List<Account> accounts() throws IOException;
 
   /**

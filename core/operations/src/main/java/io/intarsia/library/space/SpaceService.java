@@ -11,7 +11,7 @@ import java.io.IOException;
  */
 public interface SpaceService {
   /** Returns quickly: only a small store is measured, and a large one is estimated. */
-  @Remote(name = "space-estimate", needs = Permission.READ)
+  @Remote(name = "space-estimate", needs = Permission.ADMINISTRATOR)
   SpaceReport estimate() throws IOException;
 
   /** Measures the store unless it is unchanged, which reads the metadata of all versions. */

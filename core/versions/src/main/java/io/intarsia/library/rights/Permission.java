@@ -8,11 +8,8 @@ public enum Permission {
   READ,
   /** Writing to the image. */
   WRITE,
-  /**
-   * Owning the image, live image or account. For most operations on an image, {@code admin} will
-   * do.
-   */
+  /** Owning the live image or image. For most operations on an image, {@code admin} will do. */
   OWNER,
-  /** Administering the store. */
+  /** Administering the store. Other users can only manage their own account and tokens. */
   ADMINISTRATOR
 }

@@ -224,6 +224,7 @@ class OperationRightsTest {
     addRule(STRANGER, "Library.chunkSize()", user -> user.library.chunkSize());
     addRule(STRANGER, "Library.damages()", user -> user.library.damages());
     addRule(STRANGER, "Library.close()", user -> {});
+    addRule(STRANGER, "LiveImages.diskServers()", user -> {});
     addListingRule("Library.list()", user -> user.library.list());
     addListingRule(
         "Inspection.allVersions(boolean)", user -> user.library.inspection().allVersions(false));
@@ -1573,14 +1574,16 @@ class OperationRightsTest {
     caller = WRITER.principal();
     newVersion();
     String store = "--store=unix:" + home.resolve("socket");
-    assertThat(Run.good(home, store, "search", "--text", "secret").err())
-        .contains("; the server will update it shortly");
+    assertThat(Run.good(home, store, "search", "--text", "secret", "--allow-incomplete").err())
+        .contains("the server will update the full-text index shortly");
   }
 
   @Test
   void inventoryDropsImagesThatTheUserCannotRead() throws IOException {
     Path tables = newDirectory();
-    String[] inventory = {"--store=unix:" + home.resolve("socket"), "inventory", tables.toString()};
+    String[] inventory = {
+      "--store=unix:" + home.resolve("socket"), "inventory", tables.toString(), "--allow-incomplete"
+    };
     caller = READER.principal();
     Run.good(home, inventory);
     assertThat(tables.resolve("files.csv")).content().contains("secret,1,", "open,1,");
