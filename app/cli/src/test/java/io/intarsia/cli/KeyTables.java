@@ -7,6 +7,7 @@ import io.intarsia.backup.restore.Restored;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.BuildInfo;
+import io.intarsia.command.report.Setting;
 import io.intarsia.command.terminal.Elements;
 import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.command.terminal.JsonOutput;
@@ -27,6 +28,7 @@ import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.similarity.SharedBytes;
 import io.intarsia.packages.OperatingSystem;
+import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.JobLine;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -46,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The key tables of docs/reference/json.md, generated from the records that are printed. */
@@ -57,6 +60,7 @@ final class KeyTables {
    */
   private static final Map<Class<?>, String> RESULTS =
       Map.ofEntries(
+          Map.entry(Failure.class, "failure"),
           Map.entry(MirrorStatus.Run.class, "mirror-run"),
           Map.entry(NightlyRun.Setting.class, "nightly-setting"),
           Map.entry(PatchEvidence.ChangedPackage.class, "evidence-package"),
@@ -105,6 +109,12 @@ final class KeyTables {
     this.documents = documents;
     RESULTS.keySet().forEach(this::link);
     comments.documents().forEach(this::link);
+    tables.put("config", format(Stream.of(Setting.values()).map(KeyTables::row).toList()));
+  }
+
+  private static Row row(Setting setting) {
+    return new Row(
+        "`" + setting.key() + "`", (setting.isText() ? "text" : "number") + ", or missing", "");
   }
 
   /** By section. */

@@ -30,6 +30,10 @@ class SchemasTest {
 
   private static final Path REFERENCE = Path.of("../../docs/reference/json.md");
   private static final Pattern TABLE = Pattern.compile("(?m)^(All keys of .*\\n\\n)?(\\|.*\\n)+");
+
+  /** An index of responses, and the envelope that the remote protocol puts around an error. */
+  private static final Set<String> WITHOUT_RECORD = Set.of("http", "error");
+
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");
   private static final Pattern DOCUMENT = Pattern.compile("\\| \\[([a-z-]+)]");
@@ -85,6 +89,9 @@ class SchemasTest {
     for (String part : parts.subList(1, parts.size())) {
       String section = part.substring(3, part.indexOf('\n'));
       String table = tables.remove(section);
+      assertThat(table != null || WITHOUT_RECORD.contains(section))
+          .as("a record has the section %s", section)
+          .isTrue();
       text.append(
           table == null ? part : TABLE.matcher(part).replaceFirst(Matcher.quoteReplacement(table)));
     }

@@ -5,7 +5,6 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,45 +33,6 @@ public abstract class Subcommand extends Command {
   @FunctionalInterface
   protected interface Printer<T> {
     void print(T output) throws IOException;
-  }
-
-  /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */
-  protected final void printResult(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printReport(false, asJson, asText);
-  }
-
-  /** Prints a result that is an array in JSON; {@code asJson} writes one element. */
-  protected final <T> void printList(
-      List<T> items, BiConsumer<JsonOutput, T> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printResult(json -> json.array(items, asJson), asText);
-  }
-
-  /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */
-  protected final void printReport(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printReport(true, asJson, asText);
-  }
-
-  /** Prints a report whose text {@code -q} suppresses only if {@code isSuppressible} is true. */
-  protected final void printReport(
-      boolean isSuppressible, Printer<JsonOutput> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printIfJson(asJson);
-    if (!program.json()) {
-      try (TextOutput text = report(isSuppressible)) {
-        asText.print(text);
-      }
-    }
-  }
-
-  protected final void printIfJson(Printer<JsonOutput> asJson) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        asJson.print(json);
-      }
-    }
   }
 
   /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */

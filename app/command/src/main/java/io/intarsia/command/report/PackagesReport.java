@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.ImageReference;
@@ -134,10 +133,6 @@ public final class PackagesReport {
         OtherSystemJson.of(software),
         withImages ? Optional.of(images) : Optional.empty(),
         notExamined);
-  }
-
-  public static void addOtherSystem(JsonOutput json, InstalledPackage each) {
-    OtherSystemJson.of(each).ifPresent(other -> json.putRecord("otherSystem", other));
   }
 
   /// @param partition the partition or volume with its root file system

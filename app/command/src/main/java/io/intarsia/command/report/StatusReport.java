@@ -1,11 +1,9 @@
 package io.intarsia.command.report;
 
-import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -20,19 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Prints the status of a version. */
 public final class StatusReport {
   private StatusReport() {}
-
-  /** Adds the key {@code notUpdated}. */
-  public static void omissions(JsonOutput json, List<Omission> omissions) {
-    json.putRecord("notUpdated", omissions);
-  }
-
-  public static void scan(JsonOutput json, String key, VersionStatus.@Nullable Scan scan) {
-    json.putRecord(key, VersionStatusJson.ScanStatusJson.of(scan));
-  }
-
-  public static void boot(JsonOutput json, VersionStatus.@Nullable Boot boot) {
-    json.putRecord("boot", VersionStatusJson.BootStatusJson.of(boot));
-  }
 
   /** The most severe first. */
   public static List<Map.Entry<String, Integer>> bySeverity(VersionStatus.Fixable fixable) {

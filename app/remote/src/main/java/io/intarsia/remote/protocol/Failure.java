@@ -23,11 +23,11 @@ import java.nio.file.NotDirectoryException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Why a call failed.
- *
- * @param message a one-line message for the user
- */
+/// Why a call failed.
+///
+/// @param kind machine-readable: `REFUSED`, `MISSING`, `UNKNOWN_USER`, `FORBIDDEN`, `DAMAGED`,
+///   `MALFORMED`, `TOO_MANY`, `BUSY` or `INTERNAL`
+/// @param message human-readable
 public record Failure(Kind kind, String message) {
   /** The kind of the message that carries a failure. */
   public static final String MESSAGE = "error";

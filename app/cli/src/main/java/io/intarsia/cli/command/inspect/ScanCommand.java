@@ -226,7 +226,7 @@ public final class ScanCommand extends LibraryCommand {
     report.addTo(summary);
     summary.report(library, "", program::note);
     program.gaps().addShown(report.gaps());
-    printResult(new AdvisoryJson(report)::print, new AdvisoryText(report, all.get())::print);
+    printStream(new AdvisoryJson(report)::forEach, new AdvisoryText(report, all.get())::print);
     if (program.json()) {
       report.scope().forEach(program::hint); // programs count the array's elements as findings
     }

@@ -170,7 +170,7 @@ public final class PatchCommand extends ImageOptionsCommand {
     int status = status(outcomes, gaps);
     printReport(
         status == ExitStatus.DONE && !Gap.anyOpen(gaps),
-        json -> json.array(outcomes, PatchReport::json),
+        () -> outcomes.stream().map(PatchReport.PatchedJson::of).toList(),
         text -> PatchReport.text(text, outcomes));
     if (names.get().isEmpty()
         && outcomes.stream().anyMatch(each -> each.result() == PatchAttempt.Result.UNSUPPORTED)) {

@@ -1,11 +1,13 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.command.report.StatusReport;
+import io.intarsia.command.report.VersionStatusJson.BootStatusJson;
+import io.intarsia.command.report.VersionStatusJson.ScanStatusJson;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.JsonKeys;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.status.OmissionText;
@@ -23,25 +25,6 @@ final class PatchReport {
   private static final String NONE = "-";
 
   private PatchReport() {}
-
-  static void json(JsonOutput json, PatchOutcome outcome) {
-    json.object()
-        .put("image", outcome.from().name())
-        .putOptional("from", number(outcome.from().version()))
-        .putOptional("to", outcome.to() == null ? null : number(outcome.to().version()))
-        .put("result", outcome.result().word())
-        .put("reason", outcome.reason())
-        .putOptional("packages", number(outcome.packages()));
-    StatusReport.omissions(json, outcome.omissions());
-    StatusReport.scan(json, "scanBefore", outcome.before());
-    StatusReport.scan(json, "scanAfter", outcome.after().scan());
-    StatusReport.boot(json, outcome.after().boot());
-    json.putGaps(outcome.gaps()).endObject();
-  }
-
-  private static @Nullable Long number(@Nullable Integer value) {
-    return value == null ? null : value.longValue();
-  }
 
   /** The remarks come first, so that the output ends with the table. */
   static void text(TextOutput text, List<PatchOutcome> outcomes) throws IOException {
@@ -113,5 +96,38 @@ final class PatchReport {
   private static String cell(
       VersionStatus.@Nullable Scan scan, ToIntFunction<VersionStatus.Scan> count) {
     return scan == null ? NONE : count.applyAsInt(scan) + (scan.isComplete() ? "" : "+");
+  }
+
+  /// @param from the default version before the run
+  /// @param to the new version, or the rejected one that the update would repeat
+  /// @param result one of the [results](releases.md#results-of-patch)
+  /// @param reason why the image is not current
+  /// @param packages packages that differ between the two versions
+  record PatchedJson(
+      String image,
+      int from,
+      @Nullable Integer to,
+      String result,
+      @Nullable String reason,
+      @Nullable Integer packages,
+      List<Omission> notUpdated,
+      @Nullable ScanStatusJson scanBefore,
+      @Nullable ScanStatusJson scanAfter,
+      @Nullable BootStatusJson boot,
+      Optional<List<Gap>> gaps) {
+    static PatchedJson of(PatchOutcome outcome) {
+      return new PatchedJson(
+          outcome.from().name(),
+          Objects.requireNonNull(outcome.from().version()),
+          outcome.to() == null ? null : outcome.to().version(),
+          outcome.result().word(),
+          outcome.reason(),
+          outcome.packages(),
+          outcome.omissions(),
+          ScanStatusJson.of(outcome.before()),
+          ScanStatusJson.of(outcome.after().scan()),
+          BootStatusJson.of(outcome.after().boot()),
+          JsonKeys.unlessEmpty(outcome.gaps()));
+    }
   }
 }

@@ -178,9 +178,7 @@ public final class RebaseCommand extends DiskServingCommand {
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
     warn(library, result);
     printReport(
-        isRoutine(result),
-        json -> RebaseReport.json(json, result),
-        text -> RebaseReport.text(text, result));
+        isRoutine(result), () -> RebaseJson.of(result), text -> RebaseReport.text(text, result));
     settleDefault(defaults, gate, result);
     return status(result);
   }
@@ -236,7 +234,7 @@ public final class RebaseCommand extends DiskServingCommand {
               warn(library, result);
             }
             if (program.json()) {
-              RebaseReport.json(json, outcome, program.gaps().accepted());
+              json.add(RebaseJson.of(outcome, program.gaps().accepted()));
             } else if (result == null) {
               program.note(outcome.image() + " was not rebased: " + outcome.problem());
             } else if (!program.isQuiet() || !isRoutine(result)) {

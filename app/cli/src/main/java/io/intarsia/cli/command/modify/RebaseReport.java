@@ -1,11 +1,8 @@
 package io.intarsia.cli.command.modify;
 
-import io.intarsia.catalog.AcceptedGaps;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.maintain.rebase.DerivedImages;
 import io.intarsia.maintain.rebase.RebaseResult;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.PackageChange;
@@ -23,83 +20,7 @@ final class RebaseReport {
 
   private RebaseReport() {}
 
-  static void json(JsonOutput json, RebaseResult result) {
-    json.object();
-    fields(json, result);
-    json.endObject();
-  }
-
-  /** Writes the outcome for one of several images, which may be a failure. */
-  static void json(JsonOutput json, DerivedImages.Outcome outcome, AcceptedGaps accepted) {
-    RebaseResult result = outcome.result();
-    json.object();
-    if (result == null) {
-      json.put("rebased", outcome.image());
-    } else {
-      fields(json, result);
-      json.putGaps(accepted.mark(result.gaps()));
-    }
-    json.put("problem", outcome.problem()).endObject();
-  }
-
-  private static void fields(JsonOutput json, RebaseResult result) {
-    CheckInResult version = result.version();
-    json.put("rebased", result.image())
-        .put("from", result.from())
-        .put("onto", result.onto())
-        .put("image", version == null ? null : version.image())
-        .putOptional("version", version == null ? null : Long.valueOf(version.version()))
-        .put("id", version == null ? null : version.id())
-        .put("applied", result.applied())
-        .array(
-            "merged", result.merged(), (to, path) -> to.object().putName("path", path).endObject())
-        .array("packages");
-    for (PackageChange each : result.packages()) {
-      if (each.to() != null) {
-        json.object()
-            .put("name", each.name())
-            .put("from", each.from())
-            .put("to", each.to())
-            .put("change", word(each.kind()))
-            .endObject();
-      }
-    }
-    json.endArray()
-        .put("removed", removed(result).stream().map(PackageChange::name).toList())
-        .array("removedPackages");
-    for (PackageChange each : removed(result)) {
-      json.object().put("name", each.name()).put("version", each.from()).endObject();
-    }
-    json.endArray();
-    conflicts(json, result);
-  }
-
-  private static void conflicts(JsonOutput json, RebaseResult result) {
-    json.array("packageConflicts");
-    for (PackageConflict each : result.packageConflicts()) {
-      json.object()
-          .put("name", each.name())
-          .put("common", each.common())
-          .put("ours", each.ours())
-          .put("theirs", each.theirs())
-          .put("resolution", word(each.resolution()))
-          .endObject();
-    }
-    json.endArray().array("conflicts");
-    for (Conflict each : result.conflicts()) {
-      json.object()
-          .putName("path", each.path())
-          .put("common", each.common())
-          .put("ours", each.ours())
-          .put("theirs", each.theirs())
-          .put("records", List.copyOf(each.records()))
-          .put("resolution", word(each.resolution()))
-          .endObject();
-    }
-    json.endArray();
-  }
-
-  private static List<PackageChange> removed(RebaseResult result) {
+  static List<PackageChange> removed(RebaseResult result) {
     return result.packages().stream().filter(each -> each.to() == null).toList();
   }
 
