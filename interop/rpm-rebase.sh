@@ -194,8 +194,7 @@ for front_end; do
   rebase 1 "$image" --onto $base
   is 'the dry run shows the same changes' "$(cat planned)" "$(grep '^    [a-z]' output)"
   is 'files conflict if both sides edited them, or a package replaced them' '/etc/shared.conf /opt/link /opt/m /srv/strict' "$(grep -o '^    /[^ ]*' output | xargs)"
-  says 'kept back .*locked'
-  says 'kept back .*unwanted'
+  says 'kept back these packages of the base image: locked, unwanted'
   says 'restore the files: altered'
   says 'copies as: /etc/old.conf.rpmsave$'
   i checkout "$image@2" result

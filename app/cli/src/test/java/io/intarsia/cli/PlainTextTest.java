@@ -110,7 +110,7 @@ class PlainTextTest {
     complete.good("digest", IMAGE);
     complete.good("reindex", "--text");
     assertThat(complete.good("search", "--text", MARK).text()).contains(MARK + ".txt");
-    complete.good("scan", IMAGE, "--with", "true " + MARK);
+    complete.good("scan", IMAGE, "--with", "true " + MARK, "--with-version", MARK);
     complete.good("verify", IMAGE);
     String password = Files.writeString(home.resolve("password"), MARK + MARK).toString();
     complete.good("user", "add", MARK + ".test", "--password-file", password);

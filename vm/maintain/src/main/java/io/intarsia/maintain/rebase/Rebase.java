@@ -28,6 +28,7 @@ import io.intarsia.maintain.rebase.merge.PackageFiles;
 import io.intarsia.maintain.rebase.merge.TextMerge;
 import io.intarsia.maintain.rebase.merge.ThreeTrees;
 import io.intarsia.maintain.rebase.merge.TreeMerge;
+import io.intarsia.maintain.rebase.packages.ExcludedPackages;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import io.intarsia.maintain.system.BadChangeException;
@@ -123,8 +124,8 @@ public final class Rebase {
                   plan, steps.after().paths(), packageFiles::has, request.resolution()));
       Outcome outcome =
           apply(trees, plan, steps, account, generated, packages, gaps, request, next, progress);
-      gaps.addPackages(packages, outcome.packages);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
+      gaps.addPackages(packages, outcome.packages, ExcludedPackages.of(trees.ourFiles()), warn);
       packages.warnings(outcome.packages).forEach(warn);
       packages.merges().warnings(outcome.packages).forEach(warn);
       CheckInResult version = outcome.version;

@@ -3,14 +3,17 @@ package io.intarsia.maintain.rebase;
 import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.GapKind;
 import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.packages.ExcludedPackages;
 import io.intarsia.maintain.rebase.packages.PackageChange;
 import io.intarsia.maintain.rebase.packages.PackageConflict;
 import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Collects the changes of the base that a rebase leaves out, and that the user does not hold. */
 final class RebaseGaps {
@@ -27,15 +30,31 @@ final class RebaseGaps {
     add(GapKind.BASE_CHANGE, path, reason);
   }
 
-  void addPackages(PackageUpgrade upgrade, List<PackageChange> changes) throws IOException {
+  /** Only warns of the packages that the user has excluded. */
+  void addPackages(
+      PackageUpgrade upgrade,
+      List<PackageChange> changes,
+      ExcludedPackages excluded,
+      Consumer<String> warnings)
+      throws IOException {
+    List<String> chosen = new ArrayList<>();
     for (String name : upgrade.keptBack(changes)) {
-      add(
-          GapKind.KEPT_BACK,
-          name,
-          "the image's pins, excludes or dependencies kept back the base image's package " + name);
+      if (excluded.contains(name) || upgrade.needsNoUpdate(name)) {
+        chosen.add(name);
+      } else {
+        add(
+            GapKind.KEPT_BACK,
+            name,
+            "the package manager kept back the base image's package " + name);
+      }
+    }
+    if (!chosen.isEmpty()) {
+      warnings.accept(
+          "the image's pins, locks or excludes kept back these packages of the base image: "
+              + String.join(", ", chosen));
     }
     for (PackageConflict each : upgrade.merges().keptWithoutHold(changes)) {
-      if (!upgrade.needsNoUpdate(each.name())) {
+      if (!excluded.contains(each.name()) && !upgrade.needsNoUpdate(each.name())) {
         add(
             GapKind.KEPT_BACK,
             each.name(),

@@ -28,15 +28,15 @@ public interface PackageUpgrade {
       OpenSystem mounted, MergePlan merged, UpgradeOptions options, Progress progress)
       throws IOException;
 
-  /** The base's packages that these changes skip, apart from the locked ones. */
-  List<String> keptBack(List<PackageChange> changes) throws IOException;
+  /** The base's packages that these changes skip. */
+  List<String> keptBack(List<PackageChange> changes);
 
   /** Whether the image has locked a package, or has a newer one beside which it would go. */
   default boolean needsNoUpdate(String name) throws IOException {
     return false;
   }
 
-  /** Names the packages that these changes leave incomplete, or skip because of a lock. */
+  /** Names the packages that these changes leave incomplete. */
   List<String> warnings(List<PackageChange> changes) throws IOException;
 
   static BadChangeException unwantedRemovals(Collection<String> names) {

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Upgrades a mounted RPM system from the new base's rebuilt packages. */
@@ -191,7 +190,11 @@ public final class RpmUpgrade implements PackageUpgrade {
 
   @Override
   public List<String> keptBack(List<PackageChange> changes) {
-    return skipped(changes).filter(name -> !choice.hasLock(name)).toList();
+    return choice.wanted().stream()
+        .filter(each -> !choice.isInstalledBy(changes, each))
+        .map(RpmPackage::name)
+        .distinct()
+        .toList();
   }
 
   @Override
@@ -199,22 +202,8 @@ public final class RpmUpgrade implements PackageUpgrade {
     return choice.hasLock(name) || choice.hasNewerKernel(name);
   }
 
-  private Stream<String> skipped(List<PackageChange> changes) {
-    return choice.wanted().stream()
-        .filter(each -> !choice.isInstalledBy(changes, each))
-        .map(RpmPackage::name)
-        .distinct();
-  }
-
   @Override
   public List<String> warnings(List<PackageChange> changes) {
-    List<String> all = new ArrayList<>(warnings);
-    List<String> locked = skipped(changes).filter(choice::hasLock).toList();
-    if (!locked.isEmpty()) {
-      all.add(
-          "the image's locks kept back these packages of the base image: "
-              + String.join(", ", locked));
-    }
-    return all;
+    return List.copyOf(warnings);
   }
 }
