@@ -137,16 +137,19 @@ final class KeyTables {
 
   private String table(Class<?> record, boolean isDocument) {
     String base = "";
+    List<Row> inherited = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
     for (RecordComponent each : record.getRecordComponents()) {
       Class<?> type = each.getType();
       boolean hasSection = RESULTS.containsKey(type) || type.getSimpleName().endsWith("Json");
       if (JsonKeys.isInlined(each) && hasSection && base.isEmpty()) {
         base = "All keys of " + link(type) + ", and:\n\n";
+        addRows(inherited, each, false);
       } else if (!isDocument || !JsonOutput.TRAILING_KEYS.contains(each.getName())) {
         addRows(rows, each, false);
       }
     }
+    rows.removeAll(inherited);
     return base + format(rows);
   }
 

@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  * 5 unless its gaps are accepted.
  *
  * @param kind such as {@code partition}, {@code mount} or {@code disk}
- * @param image the image or VM that it concerns; empty if it concerns none
- * @param version the version's number, or null if it concerns no particular version
- * @param name what was left out, such as a partition, a disk or a package
- * @param reason a complete clause that names it, and says why
+ * @param image the image or VM; may be empty
+ * @param name what was left out
+ * @param reason a clause that names it, and says why
  * @param acceptance the option or line that accepts it
  * @param accepted whether the user has accepted it
  */

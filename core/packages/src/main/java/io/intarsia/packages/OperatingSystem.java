@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// @param architecture always in Debian's naming: `amd64`, `arm64`
 /// @param kernels installed Linux kernel versions, ascending
 /// @param boot `bios`, `uefi` or `bios+uefi`; null if not bootable
-/// @param hostname null if none is set
 public record OperatingSystem(
     String id,
     String name,

@@ -73,8 +73,8 @@ public final class ImageText {
     return value != null && (equals < 0 || value.equals(label.substring(equals + 1)));
   }
 
-  /// @param access permissions of users other than the owner
-  /// @param lock missing if the image is unlocked, or its holder was not recorded
+  /// @param access of users other than the owner
+  /// @param lock missing if unlocked, or its holder was not recorded
   public record DetailKeys(
       @Nullable String description,
       List<LabelJson> labels,

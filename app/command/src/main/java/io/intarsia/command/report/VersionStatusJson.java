@@ -38,7 +38,8 @@ public record VersionStatusJson(
     return text.isEmpty() ? null : text;
   }
 
-  /// @param by who recorded it; null if nobody did
+  /// @param by who recorded it, and when
+  /// @param at who recorded it, and when
   public record AuthorKeys(@Nullable String by, @Nullable Instant at) {
     public static AuthorKeys of(@Nullable RecordAuthor by) {
       return new AuthorKeys(by == null ? null : by.name(), by == null ? null : by.at());

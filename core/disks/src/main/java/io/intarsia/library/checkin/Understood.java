@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a check-in recognized in one partition or volume.
  *
- * @param disk the name of the disk on which it begins, such as {@code d0}
- * @param partition its name on that disk, such as {@code p1}, or {@code p0} for a disk without a
- *     partition table; for volumes and files, the name used in paths, such as {@code vg/lv}
+ * @param disk {@code d0} is the first
+ * @param partition its name on that disk: {@code p1}; {@code p0} without a partition table
  * @param place the name used in paths, such as {@code d1/p1}
- * @param filesystem the type according to its signature, or null if unknown
- * @param files the number of regular files that are stored as files
- * @param problem why it could not be read completely, or null
+ * @param filesystem according to its signature
+ * @param files regular files stored by content
+ * @param problem why all or part of it was stored as raw blocks
  */
 public record Understood(
     String disk,

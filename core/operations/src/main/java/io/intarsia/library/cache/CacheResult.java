@@ -8,7 +8,7 @@ import java.util.List;
  * @param sizeBytes the effective limit: the requested size, or less if the cache is smaller
  * @param filledBytes the size of the cached contents
  * @param fetchedBytes the part of them that had to be fetched
- * @param images the default versions that the user may read, sorted by name
+ * @param images the default versions that the user may read
  * @param warnings messages for the user
  */
 public record CacheResult(

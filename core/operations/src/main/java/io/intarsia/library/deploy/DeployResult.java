@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of a deployment.
 ///
-/// @param version the deployed version, as `NAME@V`
-/// @param virtualBytes the size of the disk
+/// @param version `NAME@V`
 /// @param writtenBytes changed bytes written from the store or the prefilled cache
 /// @param copiedBytes bytes cloned or copied from a disk in `--cache`
 /// @param cachedBytes bytes taken from the prefilled contents of `--cache`

@@ -7,7 +7,6 @@ package io.intarsia.library.maintenance;
 /// @param waitingBytes space to be freed once the processes that may be using it have finished
 /// @param blockedBytes size of packs that could not be rewritten or deleted because the disk is
 ///   full
-/// @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
 /// @param keptBytes deleted files that a cluster retains in its bucket for
 ///   [backups](../guides/backup-store.md#a-cluster)
 /// @param deferredBytes garbage that was left to [limit uploads to a

@@ -104,7 +104,7 @@ public record VerifyResult(
   /// @param kind for lost data, `chunk` or `object` (a tree, block map or manifest). If no version
   ///   is affected, or a copy covers the damage, it is the file's type: `pack` (also for a copy of
   ///   manifests), `index`, `record`, `catalog`, `keys`, `header`, `settings` or `condemned`
-  /// @param pack the id of its pack, as 24 hexadecimal digits
+  /// @param pack its ID
   /// @param fingerprint of the lost chunk or object
   /// @param versions each `NAME@V` that cannot be read in full as a result
   /// @param touches affected locations; up to 500,000 in the whole document
@@ -126,7 +126,7 @@ public record VerifyResult(
 
   /// A location in a version that cannot be read.
   ///
-  /// @param partition the partition name as used in paths; null outside partitions
+  /// @param partition null outside partitions
   /// @param path the affected file; null for data outside files
   /// @param offset disk offset, for data outside files
   public record Touch(

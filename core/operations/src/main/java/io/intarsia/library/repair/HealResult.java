@@ -4,10 +4,9 @@ import java.util.List;
 
 /// The result of repairing a store's packs from parity.
 ///
-/// @param packs the total number of packs
 /// @param healed files repaired from parity
 /// @param damaged files too badly damaged to repair
-/// @param unprotected packs without parity data, whose integrity is unknown
+/// @param unprotected packs without parity
 public record HealResult(
     long packs, List<String> healed, List<String> damaged, long unprotected, double seconds) {
   public HealResult {

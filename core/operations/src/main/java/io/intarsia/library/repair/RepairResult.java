@@ -6,11 +6,10 @@ import java.util.List;
 
 /// The result of a repair.
 ///
-/// @param damagedFiles store files that were damaged before the repair
+/// @param damagedFiles before the repair
 /// @param lost chunks and objects that were lost
 /// @param restored how many of those were recovered
 /// @param reindexed each `NAME@V` whose directory trees were rebuilt
-/// @param notes messages about unusable sources and about rebuilt or restored parts
 /// @param damaged remaining damage
 /// @param damagedLeftOut as in [verify](#verify)
 /// @param lostFiles metadata files whose content was not recovered in full

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 ///   `rename`, `default`, `lock`, `unlock`, `access`, `describe`, `label` or `options`; for live
 ///   images, `clone`, `commit`, `takeover` or `discard`
 /// @param image the image's current name; for a live image, its name at the time
-/// @param version the version number, or null if the action does not concern a version
 /// @param detail human-readable
 public record LogEntry(
     long record,

@@ -6,9 +6,8 @@ import java.util.List;
 /// #NOT_VISIBLE}, the number 0 and no time.
 ///
 /// @param image `not visible`, with version 0 and no time, if the user cannot read it
-/// @param removed whether the version has been removed (it stays in the tree)
 /// @param asked whether this is the requested version
-/// @param derived the versions derived from this one, oldest first
+/// @param derived oldest first
 public record ProvenanceNode(
     String image,
     int version,
