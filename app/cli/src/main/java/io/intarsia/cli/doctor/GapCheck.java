@@ -28,7 +28,8 @@ record GapCheck(Intarsia program, NightlySettings defaultJob, Virsh virsh) {
       describe("the nightly job " + job.job(), () -> gapsOf(job), found);
     }
 
-    return found.isEmpty()
+    describe("intarsia-patch.timer", this::gapsOfPatchTimer, found);
+ return found.isEmpty()
         ? Finding.ok("no scheduled job is known to leave work out")
         : Finding.warning(
             String.join("; ", found), "correct the causes, or accept each as it says");
@@ -79,5 +80,9 @@ record GapCheck(Intarsia program, NightlySettings defaultJob, Virsh virsh) {
       }
     }
     return gaps;
+  }
+
+  private List<Gap> gapsOfPatchTimer() throws IOException {
+    return JobProgram.patchCommand(JobProgram.ofPatchTimer(program)).recordedGaps();
   }
 }

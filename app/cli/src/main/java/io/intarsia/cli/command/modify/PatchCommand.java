@@ -1,5 +1,6 @@
 package io.intarsia.cli.command.modify;
 
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.bytes.work.Budget;
@@ -228,6 +229,20 @@ public final class PatchCommand extends ImageOptionsCommand {
       }
     }
     return problems;
+  }
+
+  /** What the latest run has left out of each image, and the next one probably will. */
+  public List<Gap> recordedGaps() throws IOException {
+    List<Gap> gaps = new ArrayList<>();
+    try (LibraryServices library = super.open()) {
+      if (!library.releases().changeable().isEmpty()) {
+        for (String image : images(library, new Family(library))) {
+          VersionSummary version = library.show(new ImageReference(image, null)).summary();
+          gaps.addAll(Omission.gaps(image, version.status().omissions()));
+        }
+      }
+    }
+    return program.gaps().accepted().mark(gaps);
   }
 
   private static int status(List<PatchOutcome> outcomes, List<Gap> gaps) {

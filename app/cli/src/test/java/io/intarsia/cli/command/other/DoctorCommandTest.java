@@ -1,5 +1,10 @@
 package io.intarsia.cli.command.other;
 
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LibraryServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.DiskScript;
@@ -168,6 +173,33 @@ class DoctorCommandTest {
             "warning +feeds .*Debian feed is stale.*npm feed is missing.*\n.*upgrading");
     assertThat(doctorWith("INTARSIA_ADVISORY_MIRROR", "http://mirror.test/osv"))
         .containsPattern("warning +feeds .*could forge.*INTARSIA_INSECURE");
+  }
+
+  @Test
+  void namesTheJobsThatWillBeIncomplete() throws IOException {
+    Run.good(home, "checkin", Files.write(home.resolve("disk"), new byte[4096]).toString(), "web");
+    try (LibraryServices library = LibraryServices.of(Libraries.open(home.resolve(".intarsia")))) {
+      var omissions = List.of(new Omission(Omission.Cause.KEPT_BACK, "zlib"));
+      var problem = new VersionStatus.PatchProblem("incomplete", omissions, null);
+      library.releases().record(new ImageReference("web", 1), VersionStatus.of(problem));
+    }
+    Path host =
+        Files.writeString(
+            home.resolve("host.xml"),
+            """
+            <node><domain type='test'><name>db</name><uuid>00000001-3f0e-4d0c-9a51-6c1f6f1f0001</uuid>
+            <memory>8192</memory><os><type>hvm</type></os><devices>
+            <disk type='file'><source file='/a'/><target dev='vda'/></disk>
+            <disk type='file'><source file='/b'/><target dev='vdb'/><shareable/></disk>
+            </devices></domain></node>
+            """);
+    String[] words = {"doctor", "--timeout", "600", "--connect", "test://" + host};
+    assertThat(Run.at(home, words).text())
+        .containsPattern(
+            "warning +gaps .*nightly.toml will exit with 5: db: vdb .*exclude-disks.*patch.timer will exit with 5: web: .*zlib");
+    Map<String, String> accepting =
+        Map.of("HOME", home.toString(), "INTARSIA_BACKUP_OPTIONS", "--exclude db:vdb", "PATCH_OPTIONS", "--all --allow-incomplete=zlib");
+    assertThat(Run.in(accepting, false, words).text()).containsPattern("ok +gaps");
   }
 
   @Test
