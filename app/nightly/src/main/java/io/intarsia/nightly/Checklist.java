@@ -32,7 +32,7 @@ public final class Checklist {
   }
 
   /// @param check such as `store`, `mirror s3:bucket` or `mail`; not unique
-  /// @param status `ok`, `warning`, `failed` or `skipped`
+  /// @param status `ok`, `warning`, `incomplete`, `failed` or `skipped`
   /// @param remedy the next step; every failure has one
   private record NightlyCheckJson(
       String check, Status status, String message, @Nullable String remedy) {}

@@ -29,7 +29,7 @@ record GapCheck(Intarsia program, NightlySettings defaultJob, Virsh virsh) {
     }
 
     describe("intarsia-patch.timer", this::gapsOfPatchTimer, found);
- return found.isEmpty()
+    return found.isEmpty()
         ? Finding.ok("no scheduled job is known to leave work out")
         : Finding.warning(
             String.join("; ", found), "correct the causes, or accept each as it says");

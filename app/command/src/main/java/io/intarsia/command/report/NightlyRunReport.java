@@ -76,7 +76,7 @@ public final class NightlyRunReport {
   }
 
   /// @param config the job's settings file; null if it was not recorded
-  /// @param state `running`, `succeeded`, `failed`, `stopped` or `killed`
+  /// @param state `running`, `succeeded`, `incomplete`, `failed`, `stopped` or `killed`
   /// @param started when the run was first recorded
   /// @param updated when the run was last recorded
   /// @param next the earliest time of the next run; null without the systemd timer
@@ -113,7 +113,7 @@ public final class NightlyRunReport {
   /// @param name such as `verify`, `backup db` or `gc`
   /// @param uuid of the VM that the step backs up
   /// @param retention of the VM that the step backs up
-  /// @param result `pending`, `running`, `ok`, `skipped` or `failed`
+  /// @param result `pending`, `running`, `ok`, `incomplete`, `skipped` or `failed`
   /// @param message why the step failed or was skipped, or its progress while it runs; may be empty
   /// @param log what it printed; a long log is shortened
   record NightlyStepJson(

@@ -1,6 +1,5 @@
 package io.intarsia.cli.command.modify;
 
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.bytes.work.Budget;
@@ -17,6 +16,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.live.LiveImages;

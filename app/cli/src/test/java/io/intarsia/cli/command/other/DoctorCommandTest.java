@@ -1,15 +1,15 @@
 package io.intarsia.cli.command.other;
 
-import io.intarsia.library.reference.ImageReference;
-import io.intarsia.catalog.Omission;
-import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.LibraryServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.Omission;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Mirror;
 import io.intarsia.cli.Run;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
@@ -196,9 +196,16 @@ class DoctorCommandTest {
     String[] words = {"doctor", "--timeout", "600", "--connect", "test://" + host};
     assertThat(Run.at(home, words).text())
         .containsPattern(
-            "warning +gaps .*nightly.toml will exit with 5: db: vdb .*exclude-disks.*patch.timer will exit with 5: web: .*zlib");
+            "warning +gaps .*nightly.toml will exit with 5: db: vdb .*exclude-disks.*patch.timer"
+                + " will exit with 5: web: .*zlib");
     Map<String, String> accepting =
-        Map.of("HOME", home.toString(), "INTARSIA_BACKUP_OPTIONS", "--exclude db:vdb", "PATCH_OPTIONS", "--all --allow-incomplete=zlib");
+        Map.of(
+            "HOME",
+            home.toString(),
+            "INTARSIA_BACKUP_OPTIONS",
+            "--exclude db:vdb",
+            "PATCH_OPTIONS",
+            "--all --allow-incomplete=zlib");
     assertThat(Run.in(accepting, false, words).text()).containsPattern("ok +gaps");
   }
 
