@@ -127,6 +127,20 @@ class RebuiltBaseTest {
   }
 
   @Test
+  void aNewSyslinuxIsAGapButAnotherBuildOfItIsNot() {
+    String base =
+        "debian 6.1 quiet; put boot/extlinux/ldlinux.sys $n; put boot/extlinux/ldlinux.c32 ";
+    derive(PackageSystems.DPKG, base + "6.03; finish", "echo mine >etc/mine");
+    rebaseOnto(base + "6.03; finish");
+
+    build(base + "6.04; finish");
+    Cli.Outcome left = cli.run("rebase", "web", "--onto", "base");
+
+    assertThat(left.status()).as(left.err()).isEqualTo(5);
+    assertThat(left.err()).contains("another Syslinux than /boot/extlinux");
+  }
+
+  @Test
   void generatesFilesWhoseInputsHaveChanged() {
     String base =
         "debian 6.1 quiet; rm usr/sbin/ldconfig; program ldconfig 'echo both >/etc/ld.so.cache';"

@@ -112,7 +112,8 @@ def has_changed_file(top: bytes, since_seconds: int, only_unlabeled: int) -> lis
 
 def kernel_warnings(device: bytes, after: int) -> list[Value]:
     """The number of the kernel's last message, and the first warnings about a block device that follow the message 'after'."""
-    last, found = after, []
+    last = after
+    found: list[Value] = []
     descriptor = os.open('/dev/kmsg', os.O_RDONLY | os.O_NONBLOCK)
     try:
         while True:
