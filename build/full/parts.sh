@@ -387,7 +387,7 @@ part cluster/guide "$needs" "$cluster" 'on_cluster guide.sh'
 part cluster/migration "qemu-utils:qemu-img $needs" "$cluster" 'on_cluster migration.sh'
 part cluster/peers "mtools:mcopy syslinux:syslinux $needs" "$cluster" 'on_cluster peers.sh'
 part cluster/failover "$needs" "$cluster" 'on_cluster failover.sh'
-part cluster/upgrade "commit:ad445ae0 $needs" "$cluster" 'cluster_upgrade ad445ae0'
+part cluster/upgrade "commit:3fc57543 $needs" "$cluster" 'cluster_upgrade 3fc57543'
 part cluster/transactions 'root installed:minio tools' 'program interop/cluster/services.sh interop/cluster/transactions docs/guides/cluster.md' \
   'program interop/cluster/transactions/run.sh'
 

@@ -27,7 +27,7 @@ public final class TextFile {
   }
 
   /**
-   * Throws {@link InvalidFileException} if a database was cut off, as by a crash or a full disk. A
+   * Throws {@link InvalidFileException} if a database was cut off, as by a crash or a full disk, or has binary data. A
    * missing final newline is accepted in a file that a script or an editor may have written.
    *
    * @param versionKey the start of the line that gives an entry's version
@@ -36,10 +36,13 @@ public final class TextFile {
   public static void requireComplete(ByteSource source, String versionKey, String... markers)
       throws IOException {
     long size = source.size();
-    if (size < 2 || Arrays.equals(source.read(size - 2, 2), new byte[] {'\n', '\n'})) {
+    String text = read(source).replace("\r", "");
+    if (text.indexOf('\0') >= 0 && !text.endsWith("\0")) {
+      throw new InvalidFileException("the file is corrupt, so packages may be missing");
+    }
+    if (size < 2 || text.endsWith("\n\n")) {
       return;
     }
-    String text = read(source).replace("\r", "");
     boolean isGenerated = Stream.of(markers).anyMatch(marker -> text.contains("\n" + marker));
     String lastEntry = text.substring(Math.max(0, text.lastIndexOf("\n\n")));
     boolean isTruncated =

@@ -27,7 +27,7 @@ public final class SoftwareCodec {
    * Every cache of packages is keyed by this number. Increment it when the readers find more or the
    * encoding changes.
    */
-  public static final int REVISION = 7;
+  public static final int REVISION = 8;
 
   private SoftwareCodec() {}
 

@@ -239,7 +239,14 @@ class SoftwareReaderTest {
   }
 
   @Test
-  void reportsTruncatedDatabases() throws IOException {
+  void reportsADatabaseWithALostBlock() throws IOException {
+    write("var/lib/dpkg/status", "\0".repeat(4096) + "\n\n" + DPKG_STATUS + "\n");
+    assertThat(read().notes())
+        .containsExactly("/var/lib/dpkg/status: the file is corrupt, so packages may be missing");
+    assertThat(read().packages()).extracting(InstalledPackage::name).contains("libssl3");
+  }
+
+  @Test void reportsTruncatedDatabases() throws IOException {
     write("var/lib/dpkg/status", DPKG_STATUS + "Maintainer: Chris La");
     write("lib/apk/db/installed", "P:musl\nV:1.2.5-r0\nF:lib\nR:ld-mu");
     write("usr/lib/opkg/status", "Package:\n");

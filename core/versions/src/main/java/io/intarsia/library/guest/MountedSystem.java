@@ -1,5 +1,6 @@
 package io.intarsia.library.guest;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryCursor;
@@ -264,10 +265,25 @@ public final class MountedSystem {
     String entry = origin + " mounts " + line.device() + " at " + line.directory();
     String problem = entry + ", but " + reason;
     mounts.fail(point, problem);
-    if (!line.isBind() && DiskMounts.isExpected(line)) {
+    if (line.isBind() ? hasUnfollowedSource(line) : DiskMounts.isExpected(line)) {
       diskProblems.add(problem);
     } else if (line.isAutomatic()) {
       otherProblems.add(problem);
+    }
+  }
+
+  /** Whether the source of a bind mount is on a disk whose mount was not followed. */
+  private boolean hasUnfollowedSource(Fstab.Line bind) {
+    try {
+      MountedPath source = find(root, bind.device());
+      String problem =
+          source == null
+              ? new PathWalk(directories, root, root).whyMissing(bytes(bind.device()))
+              : source.problem();
+      return bind.isAutomatic() && diskProblems.contains(problem);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot resolve the source of a bind mount", e);
+      return bind.isAutomatic();
     }
   }
 

@@ -34,13 +34,13 @@ class UnexaminedPartsTest {
       disk locked boot.fs,83 luks,83
       disk home root.fs,83 luks,83
       disk unknown boot.fs,83 code,83
-      put root/etc/fstab '/dev/mapper/home /home ext4'; rm root/home/mark; ext4 root
+      mkdir -p root/var/www; put root/etc/fstab '/dev/mapper/home /home ext4' '/home/www /var/www none bind'; rm root/home/mark; ext4 root
       disk mapped root.fs,83 luks,83; seq 999 >>luks; disk changed root.fs,83 luks,83
       truncate -s 6M ntfs; mkntfs -qFQ ntfs; seq 700000 >vendor; truncate -s 25M windows.raw
       printf '%s\\n' 'label: gpt' ,6M,C12A7328-F81F-11D2-BA4B-00A0C93EC93B ,6M,E3C9E316-0B5C-4DB8-817D-F92DF00215AE \\
         ,6M,EBD0A0A2-B9E5-4433-87C0-68B6B72699C7 ,5M,DE94BBA4-06D1-4D40-A16A-BFD50179D6AC | sfdisk -q windows.raw
       for part in vendor:7 ntfs:13 vendor:19; do dd if=${part%:*} of=windows.raw bs=1M seek=${part#*:} conv=notrunc status=none; done
-      system root 13; put root/home/mark here; rm root/etc/fstab; ext4 root
+      system root 13; put root/home/mark here; rm -r root/etc/fstab root/var/www; ext4 root
       disk plain root.fs,83 code,41 code,82 blank,83
       put osv/a.json '{"id":"DSA-1","affected":[{"package":{"ecosystem":"Debian:13","name":"openssl"},"versions":["1"]}]}'
       """;
@@ -159,6 +159,8 @@ class UnexaminedPartsTest {
     "extract mapped:/etc/os-* ~/pattern, 0",
     "ls mapped:/, 0",
     "ls mapped:/home, 5",
+    "ls mapped:/var/www, 5",
+    "extract mapped:/var ~/var, 5",
     "ls -R mapped:/, 5",
     "ls -R mapped:/etc, 0",
     "search /etc/* --image mapped, 0",
