@@ -81,8 +81,13 @@ public record Run(int status, byte[] out, String err) {
 
   /** Runs a command that must succeed. */
   public static Run good(Path home, String... args) {
+    return expecting(ExitStatus.DONE, home, args);
+  }
+
+  /** Runs a command that must end with this status. */
+  public static Run expecting(int status, Path home, String... args) {
     Run run = at(home, args);
-    if (run.status != ExitStatus.DONE) {
+    if (run.status != status) {
       throw new AssertionError(String.join(" ", args) + ": " + run.status + ", " + run.err);
     }
     return run;

@@ -61,6 +61,9 @@ final class RemoteCall {
     this.operation = operation;
     this.damages = damages;
     this.request = new Request(operation, bind(arguments));
+    if (machine != null && machine.hasLargeFile()) {
+      request.needsVersion3("boot files");
+    }
   }
 
   @Nullable Object run() throws IOException {

@@ -49,6 +49,11 @@ public final class OfferedMachine {
     return offered;
   }
 
+  /** Whether a file is larger than a configuration file may be, as a kernel is. */
+  public boolean hasLargeFile() {
+    return files.stream().anyMatch(file -> file.size() > Attachment.MAX_BYTES);
+  }
+
   /** Offers the machine to the peer. Its disks are never closed. */
   public OfferedFiles offer(Wire wire) throws IOException {
     wire.send(SentMachine.MESSAGE, new SentMachine(disks, files, machine.base()));
@@ -88,7 +93,8 @@ public final class OfferedMachine {
       if (into.count() > changedLeft - machine.disks().size()) {
         throw new LibraryException(
             disk.description()
-                + " has too many separate changes for an incremental transfer to a server; make a full backup instead");
+                + " has too many separate changes for an incremental transfer to a server; make a"
+                + " full backup instead");
       }
       pos = changes.nextChanged(same);
     }

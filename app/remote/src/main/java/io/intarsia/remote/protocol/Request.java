@@ -49,6 +49,11 @@ public final class Request {
     return newOption;
   }
 
+  /** Notes a part of the call outside this message that servers of version 2 cannot take. */
+  public void needsVersion3(String option) {
+    newOption = option;
+  }
+
   public String path() {
     return Compatibility.path(operation, newOption != null);
   }

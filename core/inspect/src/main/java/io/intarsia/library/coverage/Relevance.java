@@ -3,6 +3,7 @@ package io.intarsia.library.coverage;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.view.UnreadPlace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,7 +40,9 @@ public record Relevance(Coverage coverage) {
                 .toList());
       }
       List<String> relevant = atPath.get(part.version());
-      parts.add(relevant == null || relevant.contains(part.message()) ? part : part.irrelevant());
+      boolean isRelevant =
+          relevant == null ? !isAboutRoot(part) : relevant.contains(part.message());
+      parts.add(isRelevant ? part : part.irrelevant());
     }
     unindexed.forEach(version -> parts.add(Unexamined.ofText(version)));
     return parts;
@@ -56,7 +59,7 @@ public record Relevance(Coverage coverage) {
   public List<Unexamined> ofComparison(ImageReference a, ImageReference b) throws IOException {
     List<Unexamined> parts = both(coverage.ofVersion(a), coverage.ofVersion(b));
     return withoutEqualPlaces(parts, a, b).stream()
-        .map(part -> part.isMount() ? part.irrelevant() : part)
+        .map(part -> part.isMount() || isAboutRoot(part) ? part.irrelevant() : part)
         .toList();
   }
 
@@ -65,6 +68,11 @@ public record Relevance(Coverage coverage) {
     boolean isSamePath =
         Arrays.equals(a.path(), b.path()) && Objects.equals(a.partition(), b.partition());
     return isSamePath ? withoutEqualPlaces(parts, a.image(), b.image()) : parts;
+  }
+
+  /** Which system boots does not matter to an answer that covers the files of all of them. */
+  private static boolean isAboutRoot(Unexamined part) {
+    return part.kind() == UnreadPlace.Kind.UNCERTAIN_SYSTEM;
   }
 
   private static List<Unexamined> both(List<Unexamined> a, List<Unexamined> b) {

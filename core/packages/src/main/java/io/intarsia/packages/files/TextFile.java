@@ -3,7 +3,6 @@ package io.intarsia.packages.files;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Text as people and tools save it: lines end as on any system, a byte order mark may be first. */
@@ -27,8 +26,9 @@ public final class TextFile {
   }
 
   /**
-   * Throws {@link InvalidFileException} if a database was cut off, as by a crash or a full disk, or has binary data. A
-   * missing final newline is accepted in a file that a script or an editor may have written.
+   * Throws {@link InvalidFileException} if a database was cut off, as by a crash or a full disk, or
+   * has binary data. A missing final newline is accepted in a file that a script or an editor may
+   * have written.
    *
    * @param versionKey the start of the line that gives an entry's version
    * @param markers the starts of lines that show that the package manager wrote the file

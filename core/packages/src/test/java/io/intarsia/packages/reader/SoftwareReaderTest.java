@@ -246,7 +246,8 @@ class SoftwareReaderTest {
     assertThat(read().packages()).extracting(InstalledPackage::name).contains("libssl3");
   }
 
-  @Test void reportsTruncatedDatabases() throws IOException {
+  @Test
+  void reportsTruncatedDatabases() throws IOException {
     write("var/lib/dpkg/status", DPKG_STATUS + "Maintainer: Chris La");
     write("lib/apk/db/installed", "P:musl\nV:1.2.5-r0\nF:lib\nR:ld-mu");
     write("usr/lib/opkg/status", "Package:\n");

@@ -139,14 +139,15 @@ class BootedSystemTest {
     "extroot, 2, another device"
   })
   void readsTheSystemThatBootsOrWarns(String image, String release, @Nullable String warning) {
-    Run cat = Run.good(home, "cat", image + ":/etc/os-release");
+    Run cat = Run.expecting(warning == null ? 0 : 5, home, "cat", image + ":/etc/os-release");
     assertThat(cat.text()).contains("VERSION_ID=" + release);
     if (warning == null) {
       assertThat(cat.err()).isEmpty();
     } else {
       assertThat(cat.err()).contains("may not show the system that boots", warning);
     }
-    assertThat(Run.json(home, "packages", image).findValuesAsString("version"))
+    assertThat(Run.json(home, "packages", image, "--allow-incomplete"))
+        .map(each -> each.required("version").asString())
         .filteredOn(version -> !version.isEmpty())
         .containsExactly(release);
   }
@@ -200,17 +201,18 @@ class BootedSystemTest {
   void warnsOfAMountThatHidesAFile(String directory, boolean isLocal) {
     String warning = "at /" + directory + ", but";
     for (String command : List.of("cat", "ls")) {
-      assertThat(Run.good(home, command, "covered:/" + directory + "/file").err())
+      assertThat(Run.expecting(5, home, command, "covered:/" + directory + "/file").err())
           .containsOnlyOnce(warning);
     }
-    assertThat(Run.good(home, "search", "file", "--image", "covered").err().contains(warning))
+    assertThat(
+            Run.expecting(5, home, "search", "file", "--image", "covered").err().contains(warning))
         .isEqualTo(isLocal);
   }
 
   @Test
   void packageSearchWarnsOfATruncatedDatabase() {
     for (int run = 0; run < 2; run++) { // the second finds the note in the cache
-      assertThat(Run.good(home, "search", "--package", "zlib1g").err())
+      assertThat(Run.expecting(5, home, "search", "--package", "zlib1g").err())
           .contains("truncated@1: /var/lib/dpkg/status: the file is truncated");
     }
   }

@@ -94,7 +94,9 @@ class GrubChoiceTest {
   }
 
   private static Run hostName() {
-    return Run.good(home, "cat", "vm:/etc/hostname");
+    Run cat = Run.at(home, "cat", "vm:/etc/hostname");
+    assertThat(cat.status()).as(cat.err()).isEqualTo(cat.err().isEmpty() ? 0 : 5);
+    return cat;
   }
 
   /** The encrypted partition could be the root if the menu were not understood. */
@@ -105,7 +107,8 @@ class GrubChoiceTest {
         .isEqualTo("main");
     Run cat = hostName();
     assertThat(cat.text() + cat.err()).isEqualTo("main\n");
-    assertThat(Run.json(home, "packages", "vm").findValues("otherSystem")).isEmpty();
+    assertThat(Run.json(home, "packages", "vm", "--allow-incomplete=p3").findValues("otherSystem"))
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -152,7 +152,15 @@ class GuestPathsTest {
     Run ls = run(remote, "ls", "--max-results=2", "--url-encoded", "web:/my%20data/www");
     assertThat(ls.status()).as(ls.err()).isZero();
     assertThat(new String(ls.out(), UTF_8)).hasLineCount(2).contains("/my data/www/index");
-    Run search = run(remote, "search", "--json", "--max-results=1", "--image=web@1", "*");
+    Run search =
+        run(
+            remote,
+            "search",
+            "--json",
+            "--allow-incomplete",
+            "--max-results=1",
+            "--image=web@1",
+            "*");
     assertThat(search.status()).as(search.err()).isZero();
     assertThat(new String(search.out(), UTF_8)).containsOnlyOnce("\"path\":\"/").endsWith("]\n");
     assertThat(run(remote, "ls", "--url-encoded", "web:/%f").err()).contains("invalid path");
@@ -242,9 +250,9 @@ class GuestPathsTest {
         .doesNotContain("hidden");
     Run all = run(remote, "extract", "web:/", target.resolve("all").toString());
     for (Run each : List.of(listing, all)) {
-      assertThat(each.status()).as(each.err()).isZero();
+      assertThat(each.status()).as(each.err()).isEqualTo(5);
       // Only root can restore the owners.
-      assertThat(each.err().lines().filter(line -> !line.contains("ownership"))).hasSize(4);
+      assertThat(each.err().lines().filter(line -> !line.contains("ownership"))).hasSize(5);
       assertThat(each.err()).contains("/excluded", "/nfs", "/twin", "/manual");
     }
     assertThat(target.resolve("all/boot/efi/Loader")).hasContent("efi");

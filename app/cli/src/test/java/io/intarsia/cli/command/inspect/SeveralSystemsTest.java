@@ -148,7 +148,9 @@ class SeveralSystemsTest {
                 .filter(part -> part.root())
                 .map(part -> part.name()))
         .containsExactly(root);
-    String warnings = Run.good(home, "ls", "vm:/").err();
+    Run listing = Run.at(home, "ls", "vm:/");
+    assertThat(listing.status()).as(listing.err()).isEqualTo(candidates.isEmpty() ? 0 : 5);
+    String warnings = listing.err();
     if (candidates.isEmpty()) {
       assertThat(warnings).doesNotContain("boots");
     } else {
