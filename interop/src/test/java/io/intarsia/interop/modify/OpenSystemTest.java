@@ -356,6 +356,31 @@ class OpenSystemTest {
   }
 
   @Test
+  void aPutWhoseFileSystemHasFailedCannotBeCommitted() {
+    checkInDamaged("ext4");
+    String sha256 = cli.json("ls", "base:/etc/os-release").get(0).get("sha256").asString();
+    cli.good("clone", "base", "live");
+
+    cli.withBackend("host").refused("kernel: EXT4-fs", "put", "live:/etc/motd", sha256);
+
+    cli.refused("kernel: EXT4-fs", "commit", "live", "base");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+    cli.good("discard", "live");
+  }
+
+  @Test
+  void aRebaseWhoseFileSystemHasFailedGivesNoVersion() {
+    checkInDamaged("ext4");
+    cli.good("checkin", directory.resolve("disk"), "web", "--derived-from", "base");
+    Tool.script(directory, "echo new >tree/etc/motd; rm disk");
+    checkIn();
+
+    cli.withBackend("host").refused("kernel: EXT4-fs", "rebase", "web", "--onto", "base");
+
+    assertThat(cli.json("versions", "web")).hasSize(1);
+  }
+
+  @Test
   void aWritableMountWhoseFileSystemHasFailedCannotBeCommitted() throws IOException {
     checkInDamaged("ext4");
     String script =
