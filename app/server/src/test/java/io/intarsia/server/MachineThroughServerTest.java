@@ -219,6 +219,34 @@ class MachineThroughServerTest {
     }
   }
 
+  /** The proxy makes the server refuse calls of version 3 in version 2, as release 0.9.0 does. */
+  @Test
+  void onlyALargeBootFileNeedsAServerOfVersion3() throws IOException {
+    GivenMachine large = withKernel(Attachment.MAX_BYTES + 1);
+    try (WholeMessagesProxy proxy =
+            new WholeMessagesProxy(
+                server.port(), head -> head.replace("/library/v3/", "/library/v2/later-"));
+        Library old = connect("http://127.0.0.1:" + proxy.port())) {
+      assertThatThrownBy(() -> old.checkIn(large, REQUEST, Progress.none()))
+          .hasMessageContainingAll("boot files", "upgrade the server");
+      old.checkIn(withKernel(Attachment.MAX_BYTES), REQUEST, Progress.none());
+    }
+    assertThat(local.versions("vm")).hasSize(1);
+
+    try (Library current = connect("http://127.0.0.1:" + server.port())) {
+      current.checkIn(large, REQUEST, Progress.none());
+    }
+    ByteArrayOutputStream kernel = new ByteArrayOutputStream();
+    local.cat(PathReference.parse("vm:attachments:/kernel"), kernel);
+    assertThat(kernel.toByteArray()).isEqualTo(large.files().getFirst().bytes());
+  }
+
+  private GivenMachine withKernel(int sizeBytes) {
+    Disk disk = new Disk(new MemorySource("disk", randomBytes(512)), 512, null);
+    return new GivenMachine(
+        List.of(disk), List.of(new Attachment("kernel", randomBytes(sizeBytes))), null);
+  }
+
   private byte[] randomBytes(int length) {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);
