@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.network.NetworkAccess;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.Omission;
 import io.intarsia.catalog.Omission.Cause;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.GapChannels;
 import io.intarsia.interop.Images;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Tool;
@@ -230,7 +232,8 @@ class PackageUpdateTest {
     Path disk =
         mirror.disk(
             "gpu",
-            "chroot . /usr/bin/apt-mark auto linux-headers-6.1.0-1-amd64 linux-headers-6.1.0-1-common",
+            "chroot . /usr/bin/apt-mark auto linux-headers-6.1.0-1-amd64"
+                + " linux-headers-6.1.0-1-common",
             kernel,
             "linux-headers-amd64_1 $(basename -s .deb mirror/linux-headers-6.1.0-1-*)");
     cli.good("checkin", disk, "gpu", "--derived-from", "base");
@@ -565,6 +568,23 @@ class PackageUpdateTest {
     UpdateResult frozen = update("base", false);
     assertThat(frozen.pending()).containsExactly("app 2-1");
     assertThat(frozen.omissions()).containsExactly(new Omission(Cause.FROZEN, "app"));
+
+    Path advisory =
+        Files.writeString(
+            directory.resolve("osv.json"),
+            """
+            {"id": "TEST-1", "affected": [{"package": {"ecosystem": "npm", "name": "absent"}, "versions": ["1"]}]}
+            """);
+    String patch =
+        "--json patch base --no-boot --allow-incomplete=amzn:2023 --advisories " + advisory;
+    String acceptance = "--allow-incomplete=app";
+    try (GapChannels channels = new GapChannels(cli)) {
+      Cli.Outcome open = channels.remote().run((Object[]) patch.split(" ", -1));
+      GapChannels.assertOpen(open, GapKind.FROZEN, "app", acceptance);
+      assertThat(channels.alerts()).contains(acceptance);
+      cli.good((Object[]) (patch + " " + acceptance).split(" ", -1));
+      assertThat(channels.alerts()).doesNotContain(acceptance);
+    }
   }
 
   /** The script builds the system in {@code tree}. */

@@ -3,8 +3,10 @@ package io.intarsia.interop.modify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.PatchOption;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.GapChannels;
 import io.intarsia.interop.Kernel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
@@ -57,11 +59,15 @@ class PatchCommandTest {
     mirror.close();
   }
 
-  private JsonNode patch(int status, String options, String... results) {
+  private Cli.Outcome run(Cli store, String options) {
     String words =
         "--json patch --advisories %s --allow-address %s %s"
             .formatted(advisories, mirror.address(), options);
-    Cli.Outcome outcome = cli.run((Object[]) words.split(" ", -1));
+    return store.run((Object[]) words.split(" ", -1));
+  }
+
+  private JsonNode patch(int status, String options, String... results) {
+    Cli.Outcome outcome = run(cli, options);
     JsonNode outcomes = JsonMapper.shared().readTree(outcome.out());
     assertThat(outcomes.valueStream().map(each -> each.get("result").asString()))
         .as("%s%n%s", outcomes, outcome.err())
@@ -263,7 +269,42 @@ class PatchCommandTest {
   }
 
   @Test
-  void releasesNothingThatDoesNotBootOrWasWithdrawn() {
+  void updatesThatAreLeftOutAreGapsUntilTheyAreAccepted() throws IOException {
+    for (String name : List.of("app", "lib", "tool")) {
+      mirror.publish(name, "1");
+      mirror.publish(name, "2", name.equals("tool") ? "Depends: absent" : "Section: misc");
+    }
+    cli.good("checkin", mirror.disk("base", "", "app_1 lib_1 tool_1"), "base");
+    cli.good("checkin", mirror.disk("by-hand", "", "app_1 lib_2 tool_1"), "base");
+    cli.good("default", "base@1");
+    String withdrawn = "--allow-incomplete='lib 2'";
+    String keptBack = "--allow-incomplete=tool";
+
+    try (GapChannels channels = new GapChannels(cli)) {
+      for (Cli each : channels.commandLines()) {
+        Cli.Outcome outcome = run(each, "base --no-boot");
+        GapChannels.assertOpen(outcome, GapKind.WITHDRAWN, "lib 2", withdrawn);
+        GapChannels.assertOpen(outcome, GapKind.KEPT_BACK, "tool", keptBack);
+        assertThat(channels.alerts()).contains(withdrawn, keptBack);
+        mirror.publish("app", each == cli ? "3" : "4");
+      }
+      cli.good(
+          "patch",
+          "base",
+          "--no-boot",
+          "--advisories",
+          advisories,
+          "--allow-address",
+          mirror.address(),
+          "--allow-incomplete=lib 2",
+          keptBack);
+      assertThat(channels.alerts()).doesNotContain("--allow-incomplete");
+    }
+    assertThat(AptMirror.installed(cli, "base")).containsExactly("app 4", "lib 1", "tool 1");
+  }
+
+  @Test
+  void releasesNothingThatDoesNotBootOrWasWithdrawn() throws IOException {
     mirror.publish("app", "1");
     mirror.publish("app", "2");
     cli.good("checkin", mirror.disk("base", "", "app_1"), "base");
@@ -276,8 +317,15 @@ class PatchCommandTest {
     mirror.close();
     assertThat(patch(5, "base", "incomplete").at("/0/notUpdated/0/cause").asString())
         .isEqualTo("unreachable");
-    assertThat(cli.json("show", "base").at("/status/notUpdated/0/name").asString())
-        .contains(mirror.address());
+    String name = cli.json("show", "base").at("/status/notUpdated/0/name").asString();
+    assertThat(name).contains(mirror.address());
+    String acceptance = "--allow-incomplete=" + name;
+    try (GapChannels channels = new GapChannels(cli)) {
+      GapChannels.assertOpen(run(channels.remote(), "base"), GapKind.UNREACHABLE, name, acceptance);
+      assertThat(channels.alerts()).contains(acceptance);
+      patch(0, "base " + acceptance, "current");
+      assertThat(channels.alerts()).doesNotContain(acceptance);
+    }
     assertThat(cli.json("show", "base").get("version").asInt()).isEqualTo(1);
   }
 }

@@ -3,9 +3,12 @@ package io.intarsia.interop.modify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.GapKind;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.GapChannels;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Tool;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +141,26 @@ class RebuiltBaseTest {
 
     assertThat(left.status()).as(left.err()).isEqualTo(5);
     assertThat(left.err()).contains("another Syslinux than /boot/extlinux");
+  }
+
+  @Test
+  void conflictingKernelArgumentsAreAGapUntilTheImagesAreChosen() throws IOException {
+    derive(
+        PackageSystems.DPKG,
+        "systemd_boot 6.1 audit=0; finish",
+        "sed -i s/audit=0/audit=1/ boot/efi/loader/entries/*");
+    build("systemd_boot 6.2 audit=2; finish");
+    String entry = "/boot/efi/loader/entries/" + MACHINE + "-6.2.conf";
+
+    try (GapChannels channels = new GapChannels(cli)) {
+      for (Cli each : channels.commandLines()) {
+        Cli.Outcome left = each.run("--json", "rebase", "web@1", "--onto", "base");
+        GapChannels.assertOpen(left, GapKind.BASE_CHANGE, entry, "--ours");
+      }
+    }
+    cli.good("rebase", "web@1", "--onto", "base", "--ours");
+
+    assertThat(text(entry)).contains("audit=1").doesNotContain("audit=2");
   }
 
   @Test

@@ -2,7 +2,10 @@ package io.intarsia.interop.vmbackup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.GapChannels;
 import io.intarsia.interop.Tool;
 import io.intarsia.testing.Needs;
 import io.intarsia.testing.Privilege;
@@ -152,23 +155,40 @@ class RestoreTest {
   }
 
   @Test
-  void restoresAKernelAndReportsWhatARollbackSkips() throws IOException {
+  void restoresAKernelAndReportsWhatABackupOrRollbackSkips() throws IOException {
     Cli cli = Cli.create(work.resolve("store"));
     byte[] bytes = new byte[3 * MIB];
     new Random(1).nextBytes(bytes);
-    Path kernel = Files.write(work.resolve("vmlinuz"), bytes);
+    Path kernel = work.resolve("vmlinuz");
     libvirt.define("web", disk("system.qcow2", 1), disk("data.qcow2", 2));
     String definition =
         libvirt.virsh("dumpxml", "web").replace("</os>", "<kernel>" + kernel + "</kernel></os>");
     libvirt.virsh("define", Files.writeString(work.resolve("web.xml"), definition));
-    run(cli, "backup", "web", "--exclude=web:vdb");
+    try (GapChannels channels = new GapChannels(cli)) {
+      for (Cli each : channels.commandLines()) {
+        Cli.Outcome backup = resident.run(each, "--json", "backup", "web", "--exclude=web:vdb");
+        GapChannels.assertOpen(backup, GapKind.BACKUP_FILE, "kernel", "--exclude web:kernel");
+        assertThat(channels.library().backups().list().getFirst().gaps())
+            .extracting(Gap::kind)
+            .containsExactly(GapKind.BACKUP_FILE);
+        assertThat(channels.alerts()).contains("--exclude web:kernel");
 
-    Files.writeString(kernel, "newer");
-    Cli.Outcome rollback =
-        resident.run(cli, "--json", "restore", "web", "--replace", "--no-safety-backup");
-    assertThat(rollback.status()).as(rollback.err()).isEqualTo(5);
-    assertThat(JsonMapper.shared().readTree(rollback.out()).get("gaps").findValuesAsString("name"))
-        .containsExactly("vdb", "kernel");
+        run(each, "backup", "web", "--exclude=web:vdb", "--exclude", "web:kernel");
+        assertThat(channels.alerts()).doesNotContain("kernel");
+      }
+      Files.write(kernel, bytes);
+      run(channels.remote(), "backup", "web", "--exclude=web:vdb");
+
+      Files.writeString(kernel, "newer");
+      for (Cli each : channels.commandLines()) {
+        Cli.Outcome rollback =
+            resident.run(each, "--json", "restore", "web", "--replace", "--no-safety-backup");
+        GapChannels.assertOpen(rollback, GapKind.ROLLBACK, "vdb", "--allow-incomplete=vdb");
+        assertThat(
+                JsonMapper.shared().readTree(rollback.out()).get("gaps").findValuesAsString("name"))
+            .containsExactly("vdb", "kernel");
+      }
+    }
     Files.write(kernel, bytes);
     run(cli, "restore", "web", "--replace", "--no-safety-backup", "--allow-incomplete=vdb");
 

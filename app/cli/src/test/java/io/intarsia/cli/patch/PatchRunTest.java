@@ -488,20 +488,24 @@ class PatchRunTest {
     publish(BASE);
     world.offline.add("web");
     world.keptBack.add("db");
+    world.untrusted.add(BASE);
     publish("db");
     assertThat(patch()).isEqualTo("released released released released");
     assertThat(patchWithoutWork()).isEqualTo("current incomplete current incomplete");
     assertThat(patch(DEFAULTS, List.of("shop"))).isEqualTo("current");
     assertThat(status("db").omissions()).containsExactly(new Omission(Cause.KEPT_BACK, "db"));
     assertThat(alerts()).filteredOn(each -> each.kind() == Alert.Kind.PATCH).hasSize(2);
-    assertThat(alerts().toString()).contains("--allow-incomplete=mirror", "--allow-incomplete=db");
+    assertThat(alerts().toString())
+        .contains(
+            "--allow-incomplete=mirror", "--allow-incomplete=db", "--allow-incomplete=upstream");
 
-    var accepting = AcceptedGaps.of(List.of("web:mirror", "db"));
+    var accepting = AcceptedGaps.of(List.of("web:mirror", "db", "upstream"));
     assertThat(
             patch(
                 new PatchOptions(false, false, false, true, ImageOptions.NONE, accepting), IMAGES))
         .isEqualTo("current current current current");
     assertThat(alerts()).noneMatch(each -> each.kind() == Alert.Kind.PATCH);
+    assertThat(alerts().toString()).doesNotContain("--allow-incomplete");
   }
 
   @Test

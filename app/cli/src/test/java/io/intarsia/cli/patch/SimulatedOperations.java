@@ -75,6 +75,9 @@ final class SimulatedOperations implements PatchOperations {
   /** The names of packages whose update a dependency prevents. */
   final Set<String> keptBack = new HashSet<>();
 
+  /** The images whose download URL is not trusted. */
+  final Set<String> untrusted = new HashSet<>();
+
   /** The images whose repository is down. */
   final Set<String> offline = new HashSet<>();
 
@@ -204,7 +207,9 @@ final class SimulatedOperations implements PatchOperations {
 
   @Override
   public List<Gap> upstreamGaps(String image) {
-    return List.of();
+    return untrusted.contains(image)
+        ? List.of(Gap.of(GapKind.UPSTREAM, image, null, "upstream", "its URL is not trusted"))
+        : List.of();
   }
 
   @Override

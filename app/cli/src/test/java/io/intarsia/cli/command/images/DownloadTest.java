@@ -4,8 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.file.CacheTag;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
+import io.intarsia.cli.GapRuns;
 import io.intarsia.cli.Mirror;
+import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -396,7 +403,7 @@ class DownloadTest {
   }
 
   @Test
-  void refreshFollowsOnlySourcesThatTheUserChose() {
+  void refreshFollowsOnlySourcesThatTheUserChose() throws IOException {
     Map<String, String> other =
         Map.of(
             "HOME",
@@ -410,11 +417,14 @@ class DownloadTest {
     Run skipping = Run.at(home, "--json", "refresh", "--all");
     assertThat(skipping.status()).isEqualTo(5);
     assertThat(skipping.err()).contains("skipped", "--allow-incomplete=a:upstream");
-    assertThat(
-            Run.json(home, "refresh", "--all", "--allow-incomplete=a:upstream")
-                .at("/0/gaps/0/kind")
-                .asString())
-        .isEqualTo("upstream");
+    List<Gap> gaps = GapRuns.gapsOf(skipping);
+    assertThat(gaps).extracting(Gap::kind).containsExactly(GapKind.UPSTREAM);
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        PageVisitor server = new PageVisitor(library, Principal.ofProcess())) {
+      for (Object store : List.of(home.resolve(".intarsia"), server.url())) {
+        GapRuns.assertOpenUntilAccepted(gaps, home, "--store=" + store, "refresh", "--all");
+      }
+    }
     assertThat(mirror.requests).isEmpty();
     Run.good(home, "refresh", "a", "--trust");
     assertStored("a", 2);

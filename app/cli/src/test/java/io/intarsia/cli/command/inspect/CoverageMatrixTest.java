@@ -7,6 +7,7 @@ import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.GapKind;
 import io.intarsia.catalog.Version;
 import io.intarsia.cli.DiskScript;
+import io.intarsia.cli.GapRuns;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.formats.partition.Partition;
@@ -24,12 +25,14 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.server.alert.HealthCheck;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -207,17 +210,40 @@ class CoverageMatrixTest {
           .doesNotContain("\"accepted\":false");
     }
     Run.good(home, "packages", "--allow-incomplete", image);
+    assertScanAlertsUntilAccepted(image, gaps);
+  }
+
+  private static void assertScanAlertsUntilAccepted(String image, List<Gap> gaps)
+      throws IOException {
+    List<String> scan =
+        new ArrayList<>(List.of("--json", "scan", image, "--advisories", home + "/osv"));
+    List<Gap> reported = GapRuns.gapsOf(Run.expecting(5, home, scan.toArray(String[]::new)));
+    assertThat(reported).containsAll(gaps); // a truncated entry also lacks the version to check
+    assertThat(alerts(image)).contains(gaps.stream().map(Gap::acceptance).toList());
+    reported.forEach(each -> scan.add(each.acceptance()));
+    Run.good(home, scan.toArray(String[]::new));
+    assertThat(alerts(image)).doesNotContain("was not checked");
+  }
+
+  private static String alerts(String image) throws IOException {
+    return HealthCheck.of(library, null, Instant.now()).alerts().stream()
+        .filter(alert -> alert.subject().equals(image + "@1"))
+        .toList()
+        .toString();
   }
 
   @Test
   void encryptedFilesAreAGapOnlyWhereTheirContentsMatter() throws IOException {
     Run.good(home, "search", "thesis", "--image", "encrypted");
     ImageReference ordinary = new ImageReference("ordinary", 1);
-    assertThat(Gaps.of(library).ofComparison(ordinary, new ImageReference("encrypted", 1)))
-        .extracting(Gap::kind)
-        .containsExactly(GapKind.CONTENT);
-    assertThat(Run.at(home, "compare", "ordinary", "encrypted").status()).isEqualTo(5);
+    List<Gap> gaps = Gaps.of(library).ofComparison(ordinary, new ImageReference("encrypted", 1));
+    assertThat(gaps).extracting(Gap::kind).containsExactly(GapKind.CONTENT);
+    for (String store : List.of(library.directory().toString(), visitor.url())) {
+      GapRuns.assertOpenUntilAccepted(
+          gaps, home, "--store", store, "compare", "ordinary", "encrypted");
+    }
     Run.good(home, "compare", "ordinary", "encrypted", "--allow-incomplete=encrypted:p1");
+    assertScanAlertsUntilAccepted("encrypted", gaps);
   }
 
   @ParameterizedTest

@@ -2,12 +2,18 @@ package io.intarsia.cli.command.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
 import io.intarsia.cli.DiskScript;
+import io.intarsia.cli.GapRuns;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
+import io.intarsia.library.Gaps;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.search.FileConditions;
+import io.intarsia.library.search.SearchQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +207,11 @@ class UnexaminedPartsTest {
       assertThat(refused.err())
           .contains("new@1: the full-text index is incomplete", "--allow-incomplete=text-index")
           .doesNotContain("old");
+
+      var query = new SearchQuery(null, null, null, false, false, FileConditions.NONE, "here");
+      List<Gap> gaps = Gaps.of(store).ofSearch(query);
+      assertThat(gaps).extracting(Gap::kind).containsExactly(GapKind.TEXT_INDEX);
+      GapRuns.assertOpenUntilAccepted(gaps, own, "--store", anna.url(), "search", "--text", "here");
     }
     assertThat(Run.good(own, "search", "--text", "here").text()).contains("/home/mark");
   }

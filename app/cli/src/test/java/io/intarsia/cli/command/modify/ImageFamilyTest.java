@@ -283,7 +283,8 @@ class ImageFamilyTest {
       String store = "--store=" + visitor.url();
       Run direct = Run.at(home, store, "outdated", "web", "--exit-code", "4");
       assertThat(direct.status()).as(direct.err()).isEqualTo(5);
-      assertThat(Run.at(home, store, "outdated", "web").status()).isEqualTo(5);
+      assertThat(Run.expecting(5, home, store, "outdated", "web").err())
+          .contains("--allow-incomplete=base");
       Run.good(home, store, "outdated", "web", "--allow-incomplete=base");
       assertThat(Run.good(home, store, "outdated", "shop", "--exit-code", "4").err())
           .contains("'shop' is derived from an image that you cannot read");

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.catalog.Gap;
+import io.intarsia.catalog.GapKind;
+import io.intarsia.cli.GapRuns;
 import io.intarsia.cli.Run;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.mirror.MirrorStatus;
@@ -343,7 +346,14 @@ class MirrorRepairTest {
     assertThat(scratch).isEmptyDirectory();
 
     options.clear();
-    assertThat(run(5, restore).err())
-        .contains("was not verified", "--allow-incomplete=verification");
+    options.add("--json");
+    Run unverified = run(5, restore);
+    assertThat(unverified.err()).contains("was not verified", "--allow-incomplete=verification");
+    List<Gap> gaps = GapRuns.gapsOf(unverified);
+    assertThat(gaps).extracting(Gap::kind).containsExactly(GapKind.STEP);
+
+    options.add(gaps.getFirst().acceptance());
+    restore[1] = home.resolve("accepted").toString();
+    assertThat(GapRuns.gapsOf(run(0, restore))).singleElement().matches(Gap::accepted);
   }
 }

@@ -9,6 +9,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.catalog.Gap;
 import io.intarsia.catalog.GapKind;
+import io.intarsia.cli.GapRuns;
 import io.intarsia.cli.PageVisitor;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
@@ -479,6 +480,11 @@ class NightlyJobTest {
       Run backups = Run.at(home, "--json", "backups");
       assertThat(backups.status()).isEqualTo(5);
       assertThat(backups.err()).contains(reason, line);
+      Run remote = Run.expecting(5, home, "--store", root.url(), "--json", "backups");
+      assertThat(remote.err()).contains(reason, line);
+      assertThat(GapRuns.gapsOf(remote))
+          .isEqualTo(GapRuns.gapsOf(backups))
+          .containsAll(result.gaps());
       for (String json : List.of(backups.text(), root.page("/api/backups"))) {
         JsonNode vm = JsonMapper.shared().readTree(json).get(0);
         assertThat(vm.findValuesAsString("state")).containsOnly("incomplete");
