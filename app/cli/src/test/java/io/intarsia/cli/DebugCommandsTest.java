@@ -170,7 +170,7 @@ class DebugCommandsTest {
             .get("login")
             .asString()
             .replaceAll(".*[=/#]", ""));
-    assertLogged("remote call LIST", "request: status 200", "request: status 401");
+    assertLogged("remote call list ", "request: status 200", "request: status 401");
   }
 
   private void useUrls(String open, String closed) throws IOException {
