@@ -141,14 +141,22 @@ class StoreFormatsTest {
     }
   }
 
-  private Path restore(TestCluster cluster) throws IOException {
-    String database = cluster.create();
+  private static void psql(String database, String input) throws IOException {
     Tool.run(
         TestDatabase.binDirectory().resolve("psql"),
         "--set=ON_ERROR_STOP=1",
         "--username=intarsia",
-        "--file=" + directory.resolve("database.sql"),
+        input,
         database.substring("jdbc:".length()));
+  }
+
+  private Path restore(TestCluster cluster) throws IOException {
+    String database = cluster.create();
+    psql(database, "--file=" + directory.resolve("database.sql"));
+    if (Files.exists(directory.resolve("bucket/journal"))) {
+      // The journals of a restored dump are dropped, so this one must pass for the original.
+      psql(database, "--command=update intarsia_log set origin = intarsia_current_origin()");
+    }
     String prefix = "/images" + database.substring(database.lastIndexOf('/')) + "/";
     Path bucket = directory.resolve("bucket");
     try (Stream<Path> files = Files.walk(bucket)) {

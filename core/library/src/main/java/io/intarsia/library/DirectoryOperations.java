@@ -80,8 +80,9 @@ record DirectoryOperations(LocalServices library) {
     try {
       done = service.repair(library, store.damaged());
     } catch (IOException e) {
-      gaps.add(gap("cannot repair the live directory: " + e.getMessage()));
-      done = new DirectoryService.Repaired(0, List.of(), List.of());
+      String note = "cannot repair the live directory: " + e.getMessage();
+ gaps.add(gap(note));
+      done = new DirectoryService.Repaired(0, List.of(note), List.of());
     }
     List<Damage> damaged =
         done.damagedFiles() == 0
