@@ -178,7 +178,8 @@ class DebugCommandsTest {
     run(1, "notify --test --webhook http://" + open + "/sesame");
     run(
         1,
-        "notify --test --webhook off --mail a@example.org --smtp-password-file ~/password --smtp smtp://sesame@"
+        "notify --test --webhook off --mail a@example.org --smtp-password-file ~/password --smtp"
+            + " smtp://sesame@"
             + closed);
     run(1, "checkin http://anna:sesame@" + open + "/sesame.raw?token=sesame other");
     run(1, "checkin http://" + open + "/busy/sesame.raw?token=sesame other");

@@ -81,7 +81,7 @@ record DirectoryOperations(LocalServices library) {
       done = service.repair(library, store.damaged());
     } catch (IOException e) {
       String note = "cannot repair the live directory: " + e.getMessage();
- gaps.add(gap(note));
+      gaps.add(gap(note));
       done = new DirectoryService.Repaired(0, List.of(note), List.of());
     }
     List<Damage> damaged =

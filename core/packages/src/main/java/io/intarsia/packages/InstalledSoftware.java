@@ -19,6 +19,10 @@ public record InstalledSoftware(
     List<String> notes,
     List<String> containers,
     List<String> defaultKernels) {
+  /** Ends the note on a registry hive of a Windows that was running or hibernated. */
+  public static final String UNAPPLIED_LOGS =
+      "the hive has unapplied transaction logs, so recent changes may be missing";
+
   public InstalledSoftware {
     packages = List.copyOf(packages);
     notes = List.copyOf(notes);

@@ -233,7 +233,8 @@ class ExtListingTest {
     Images.put(new byte[] {1, 2, 3, 4}, image, inodeOffset(image, 1234568) + 0x08);
     JsonNode result = cli.json("checkin", image, "damaged");
     assertThat(result.at("/understood/0/problem").stringValue()).contains("extent tree");
-    Map<String, Entry> listed = Entry.ofListing(cli.json("ls", "-R", "damaged:/"));
+    Map<String, Entry> listed =
+        Entry.ofListing(cli.json("ls", "-R", "damaged:/", "--allow-incomplete=p0"));
     assertThat(listed.get("/map")).returns(null, Entry::sha256).returns(43893L, Entry::size);
     assertThat(listed.get("/sum")).returns(Tool.sha256(files.resolve("sum")), Entry::sha256);
     assertThat(cli.json("show", "damaged").at("/disks/0/partitions/0/notes/0").stringValue())

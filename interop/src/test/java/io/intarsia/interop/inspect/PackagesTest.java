@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -25,11 +26,12 @@ class PackagesTest {
     return packagesOfDisk(Images.ext(tmp.resolve("disk.raw"), "-t ext4", tree, "64M"), manager);
   }
 
-  private List<String> packagesOfDisk(Path disk, String manager) {
+  private List<String> packagesOfDisk(Path disk, String manager, String... options) {
     Cli cli = Cli.create(tmp.resolve("store"));
     cli.good("checkin", disk, "disk");
-    return StreamSupport.stream(
-            cli.json("packages", "disk", "--manager", manager).spliterator(), false)
+    List<String> words = new ArrayList<>(List.of("packages", "disk", "--manager", manager));
+    words.addAll(List.of(options));
+    return StreamSupport.stream(cli.json(words.toArray()).spliterator(), false)
         .filter(each -> !each.has("notExamined"))
         .map(each ->
             String.join(
@@ -73,13 +75,15 @@ class PackagesTest {
         system("a", "/var/lib/dpkg/status", "Package: a\nVersion: 1\nSection: contrib/database\n"),
         disk);
     Lvm.putStriped(system("b", "/usr/lib/apk/db/installed", "P:b\nV:2-r0\nA:noarch\n"), disk);
-    assertThat(packagesOfDisk(disk, "dpkg")).containsExactly("a 1 ");
+    assertThat(packagesOfDisk(disk, "dpkg", "--allow-incomplete=vg/linear"))
+        .containsExactly("a 1 ");
     Cli cli = Cli.at(tmp.resolve("store"));
-    JsonNode all = cli.json("packages", "disk");
+    JsonNode all = cli.json("packages", "disk", "--allow-incomplete=vg/linear");
     assertThat(all).hasSize(3);
     assertThat(all.get(1).has("otherSystem")).isTrue();
     assertThat(all.at("/2/notExamined/0").asString()).contains("the root file system could be");
-    assertThat(cli.json("packages", "--all", "--section", "database"))
+    assertThat(
+            cli.json("packages", "--all", "--section", "database", "--allow-incomplete=vg/linear"))
         .hasSize(2)
         .first()
         .satisfies(each -> {
@@ -102,9 +106,12 @@ class PackagesTest {
   @Test
   void reportsCorruptDatabaseAsIncomplete() throws IOException {
     Path disk = system("a", "/var/lib/rpm/rpmdb.sqlite", "SQLite format 3\0 and no more");
-    assertThat(packagesOfDisk(disk, "rpm")).isEmpty();
+    assertThat(packagesOfDisk(disk, "rpm", "--allow-incomplete=package-database")).isEmpty();
     Cli cli = Cli.at(tmp.resolve("store"));
-    assertThat(cli.json("packages", "disk").at("/0/notExamined")).hasSize(1);
+    assertThat(
+            cli.json("packages", "disk", "--allow-incomplete=package-database")
+                .at("/0/notExamined"))
+        .hasSize(1);
     assertThat(cli.run("packages", "disk").err()).contains("/var/lib/rpm/rpmdb.sqlite: ");
     assertThat(new String(cli.good("show", "disk"), StandardCharsets.UTF_8))
         .containsPattern("incomplete +/var/lib/rpm/rpmdb.sqlite: ");

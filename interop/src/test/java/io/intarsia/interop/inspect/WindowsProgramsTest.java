@@ -24,18 +24,22 @@ class WindowsProgramsTest {
     Cli cli = Cli.create(tmp.resolve("store"));
     cli.good("checkin", disk("9.20"), "win");
     cli.good("checkin", disk("24.09"), "win");
+    String withoutHive = "--allow-incomplete=package-database";
 
     assertThat(cli.json("show", "win").get("system").get("name").asString())
         .isEqualTo("Windows Server 2025");
-    JsonNode packages = cli.json("packages", "win", "--manager", "windows");
-    assertThat(packages.findValuesAsString("version")).containsExactly("24.09", "");
+    JsonNode packages = cli.json("packages", "win", "--manager", "windows", withoutHive);
+    assertThat(packages)
+        .map(each -> each.required("version").asString())
+        .containsExactly("24.09", "");
     assertThat(packages.at("/1/notExamined/0").asString()).endsWith("SYSTEM: the hive is missing");
-    assertThat(cli.json("search", "--package", "windows:7-zip<24").toString())
+    assertThat(cli.json("search", "--package", "windows:7-zip<24", withoutHive).toString())
         .contains("9.20")
         .doesNotContain("24.09");
-    JsonNode upgraded = cli.json("compare", "win@1", "win@2", "--packages").get("upgraded");
+    JsonNode upgraded =
+        cli.json("compare", "win@1", "win@2", "--packages", withoutHive).get("upgraded");
     assertThat(upgraded.findValuesAsString("to")).containsExactly("24.09");
-    assertThat(new String(cli.good("sbom", "win"), StandardCharsets.UTF_8))
+    assertThat(new String(cli.good("sbom", "win", withoutHive), StandardCharsets.UTF_8))
         .contains("pkg:generic/7-Zip@24.09");
   }
 
@@ -75,7 +79,8 @@ class WindowsProgramsTest {
             .formatted(version));
     Tool.script(
         tree,
-        "hivexsh -w WINDOWS/system32/config/software <script && echo >WINDOWS/system32/ntoskrnl.exe");
+        "hivexsh -w WINDOWS/system32/config/software <script && echo"
+            + " >WINDOWS/system32/ntoskrnl.exe");
     Path disk = Fat.make(tree.resolve("disk.raw"), "", 1, 1 << 20);
     Fat.mtools(disk, "mcopy", "-s", tree.resolve("WINDOWS"), "::/");
     return disk;

@@ -145,9 +145,12 @@ class BtrfsNightsTest {
     assertThat(found.problem()).contains("6 snapshots are listed as empty");
     assertThat(found.files()).isEqualTo(175 * 6000);
     Cli cli = Cli.at(store);
-    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/live"))).containsKey("/live/6000");
-    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/day-7"))).containsKey("/day-7/6000");
-    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/day-6"))).doesNotContainKey("/day-6/1");
+    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/live", "--allow-incomplete=p0")))
+        .containsKey("/live/6000");
+    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/day-7", "--allow-incomplete=p0")))
+        .containsKey("/day-7/6000");
+    assertThat(Entry.ofListing(cli.json("ls", "-R", "image:/day-6", "--allow-incomplete=p0")))
+        .doesNotContainKey("/day-6/1");
   }
 
   /** Incremental backups search by name, so they miss the copy. Both files are inode 257. */

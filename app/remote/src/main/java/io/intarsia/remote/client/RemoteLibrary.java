@@ -143,7 +143,10 @@ public final class RemoteLibrary implements InvocationHandler {
           ? call.run()
           : Retries.whileBusy(call);
     } finally {
-      DebugLog.event("remote call {} ended after {}", DebugLog.name(operation.name()), DebugLog.since(startNanos));
+      DebugLog.event(
+          "remote call {} ended after {}",
+          DebugLog.name(operation.name()),
+          DebugLog.since(startNanos));
     }
   }
 

@@ -6,6 +6,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.UnreadPlace.Reach;
+import io.intarsia.packages.InstalledSoftware;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,9 @@ public record Unexamined(
 
   /** A package database that could not be read completely. */
   public static Unexamined ofPackages(ImageReference version, String message) {
-    return new Unexamined(version, "", message, false, Kind.PACKAGES, Reach.PATH);
+    // Like a file system's log, those of the registry are in every backup of a running Windows.
+    Reach reach = message.endsWith(InstalledSoftware.UNAPPLIED_LOGS) ? Reach.NONE : Reach.PATH;
+    return new Unexamined(version, "", message, false, Kind.PACKAGES, reach);
   }
 
   /** A version that the full-text index does not cover completely. */

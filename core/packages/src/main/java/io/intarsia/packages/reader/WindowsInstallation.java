@@ -1,5 +1,6 @@
 package io.intarsia.packages.reader;
 
+import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.OperatingSystem;
 import io.intarsia.packages.PackageSink;
 import io.intarsia.packages.files.SystemFile;
@@ -106,8 +107,7 @@ final class WindowsInstallation {
         (source, packages) -> {
           Hive hive = new Hive(source);
           if (hive.isDirty()) {
-            found.note(
-                path, "the hive has unapplied transaction logs, so recent changes may be missing");
+            found.note(path, InstalledSoftware.UNAPPLIED_LOGS);
           }
           reader.read(hive, packages);
         });

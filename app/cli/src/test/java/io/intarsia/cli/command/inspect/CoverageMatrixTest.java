@@ -14,6 +14,7 @@ import io.intarsia.formats.partition.Partition;
 import io.intarsia.library.Gaps;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.coverage.Question;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.DiskManifest.PartitionEntry;
@@ -25,6 +26,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.server.alert.HealthCheck;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
@@ -244,6 +246,13 @@ class CoverageMatrixTest {
     }
     Run.good(home, "compare", "ordinary", "encrypted", "--allow-incomplete=encrypted:p1");
     assertScanAlertsUntilAccepted("encrypted", gaps);
+  }
+
+  @Test
+  void theLogsOfARegistryHiveAreNoGap() {
+    String note = "/Windows/System32/config/SOFTWARE: " + InstalledSoftware.UNAPPLIED_LOGS;
+    assertThat(Unexamined.ofPackages(new ImageReference("win", 1), note).affects(Question.TREE))
+        .isFalse();
   }
 
   @ParameterizedTest
