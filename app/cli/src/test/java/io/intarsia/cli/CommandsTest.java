@@ -207,21 +207,21 @@ class CommandsTest {
    * it.
    */
   @Test
-  void extractReportsUnreadableFiles() throws Exception {
-    Path tree = Files.createDirectories(home.resolve("partly"));
+  void extractReportsUnreadableFiles(@TempDir Path own) throws Exception {
+    Path tree = Files.createDirectories(own.resolve("partly"));
     Files.writeString(tree.resolve("whole"), "whole\n");
     Files.write(tree.resolve("lost"), big);
     Path image = makeImage(tree, "partly.raw");
-    Path commands = home.resolve("commands");
+    Path commands = own.resolve("commands");
     Files.writeString(commands, "mknod socket p\nsif socket mode 0140755\n");
     run("debugfs", "-w", "-f", commands.toString(), image.toString());
-    Run.good(home, "checkin", image.toString(), "partly");
-    Run.good(home, "extract", "partly:/", home.resolve("all").toString());
+    Run.good(own, "checkin", image.toString(), "partly");
+    Run.good(own, "extract", "partly:/", own.resolve("all").toString());
     Files.writeString(commands, "sif lost flags 0x4\n");
     run("debugfs", "-w", "-f", commands.toString(), image.toString());
-    Run.good(home, "checkin", image.toString(), "partly");
-    Path out = home.resolve("some");
-    Run run = Run.at(home, "extract", "partly:/", out.toString());
+    Run.good(own, "checkin", image.toString(), "partly");
+    Path out = own.resolve("some");
+    Run run = Run.at(own, "extract", "partly:/", out.toString());
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.err())
         .contains("were unreadable at check-in", "sockets were skipped")
