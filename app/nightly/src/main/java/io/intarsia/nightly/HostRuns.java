@@ -30,9 +30,7 @@ public record HostRuns(NightlySettings settings) {
         .write(remembered().suffix(), List.of(Objects.requireNonNull(StoredRun.LIST.encode(runs))));
   }
 
-  /**
-   * The last run if it never recorded its end, as after a power failure. The caller has the lock.
-   */
+  /** The last run, if it was interrupted before it recorded its end. The caller holds the lock. */
   public @Nullable NightlyRun unfinished() {
     return remembered().read().stream()
         .limit(1)

@@ -119,7 +119,7 @@ public final class RefreshCommand extends LibraryCommand {
         Source source = new TrustedSources(program).find(last.version(), last.origin());
         if (source == null) {
           program.note("skipped: " + untrusted(last));
-          // Another user's image is none of this user's work.
+          // Only an image that this user may change is a gap.
           List<Gap> gaps =
               library.releases().changeable().contains(image) ? List.of(gap(last, "")) : List.of();
           program.gaps().addShown(gaps);
