@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -82,8 +83,13 @@ public final class Request {
 
   private Map<String, @Nullable Object> options(Record record, int from) {
     Map<String, @Nullable Object> options = RecordShape.of(record.getClass()).given(record, from);
-    options.keySet().forEach(name -> use(record.getClass(), name));
-    options.replaceAll((_, value) -> compact(value));
+    options.replaceAll((name, value) -> {
+      if (value instanceof TaggedFields fields && fields.areIgnorable()) {
+        return fields; // a server of version 2 may ignore them
+      }
+      use(record.getClass(), name);
+      return compact(value);
+    });
     return options;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.maintenance.VerifyRequest;
+import io.intarsia.library.record.TaggedFields;
 import io.intarsia.live.LiveService.DiscardRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestTest {
   /** A later {@link VerifyRequest}. */
   record LaterVerifyRequest(boolean quickly) {}
+
+  record WithFields(TaggedFields fields) {}
 
   private static Operation operation(String name) {
     return Objects.requireNonNull(Operations.named(name));
@@ -52,6 +55,15 @@ class RequestTest {
         .doesNotContain("resume");
     assertThat(send("verify", new LaterVerifyRequest(false))).startsWith("/library/v2/");
     assertThat(send("verify", new LaterVerifyRequest(true))).startsWith("/library/v3/");
+  }
+
+  @Test
+  void onlyARequiredFieldNeedsAServerOfVersion3() throws IOException {
+    assertThat(send("verify", new WithFields(new TaggedFields("{\"later\":1}"))))
+        .startsWith("/library/v2/")
+        .contains("later");
+    assertThat(send("verify", new WithFields(new TaggedFields("{\"!later\":1}"))))
+        .startsWith("/library/v3/");
   }
 
   @Test

@@ -63,6 +63,15 @@ public record TaggedFields(String json) {
     }
   }
 
+  /** Whether a release that knows none of these fields may leave them all out. */
+  public boolean areIgnorable() {
+    try {
+      return requiredNames().isEmpty();
+    } catch (InvalidObjectException e) {
+      return false;
+    }
+  }
+
   /** The names of the required fields. It only scans the text, since every reader asks. */
   public List<String> requiredNames() throws InvalidObjectException {
     if (isEmpty()) {
