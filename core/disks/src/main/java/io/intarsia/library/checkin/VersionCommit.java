@@ -16,6 +16,7 @@ import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -122,11 +123,12 @@ record VersionCommit(
                           request.keepFile(),
                           trust(catalog),
                           TaggedFields.NONE);
-                  return isHeldBack
-                          || request.keepDefault()
-                          || isOvertaken(catalog.image(request.name()))
-                      ? List.of(version, asCandidate(added.id()))
-                      : List.of(version);
+                  HoldReason held = holdReason(catalog.image(request.name()));
+                  return held == null
+                      ? List.of(version)
+                      : List.of(
+                          version.with(version.fields().with(HoldReason.FIELD, held)),
+                          asCandidate(added.id()));
                 })
             .getFirst();
     ManifestCopies.save(workspace, stored.manifest());
@@ -143,6 +145,19 @@ record VersionCommit(
     return derivedFrom != null && namesParent && !trust.isUntrustedByAll()
         ? trust.and(new RecordedTrust(workspace, catalog).of(derivedFrom))
         : trust;
+  }
+
+  private @Nullable HoldReason holdReason(@Nullable Image image) {
+    Long current = image == null ? null : image.defaultVersion();
+    int release = current == null ? 0 : current.intValue();
+    if (isHeldBack) {
+      return new HoldReason(HoldReason.Cause.TRUNCATED, release);
+    } else if (request.patchStep() != null) {
+      return new HoldReason(HoldReason.Cause.PATCH, release);
+    } else if (isOvertaken(image)) {
+      return new HoldReason(HoldReason.Cause.OVERTAKEN, release);
+    }
+    return request.keepDefault() ? new HoldReason(HoldReason.Cause.KEEP_DEFAULT, release) : null;
   }
 
   /** Whether the image has gained a version that the new one would displace. */

@@ -222,7 +222,8 @@ public record VersionLists(
         author(image, version),
         version.removedAt() == null ? null : time(version.removedAt()),
         image.details().isProtected(version.id().number()),
-        states.status(image, version));
+        states.status(image, version),
+        states.holdReason(version));
   }
 
   /**

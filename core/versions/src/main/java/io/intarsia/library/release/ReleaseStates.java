@@ -6,6 +6,7 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.record.VersionRecordCodec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,13 @@ public final class ReleaseStates {
     VersionStatus.Decision decision = catalog.status(version.id()).decision();
     return (decision == null ? migration.state(version.id()) : decision.state())
         == ReleaseState.RELEASED;
+  }
+
+  /** Why a version was held back; null unless it is a candidate whose record tells. */
+  public @Nullable HoldReason holdReason(Version version) throws IOException {
+    boolean isCandidate = catalog.status(version.id()).state() == ReleaseState.CANDIDATE;
+    byte[] payload = isCandidate ? catalog.record(version.recordNumber()) : null;
+    return payload == null ? null : HoldReason.in(VersionRecordCodec.decode(payload).fields());
   }
 
   /** Whether a user has pinned the default version, so that no new version replaces it. */

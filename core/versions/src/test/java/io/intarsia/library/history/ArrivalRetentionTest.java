@@ -43,7 +43,8 @@ class ArrivalRetentionTest {
             null,
             null,
             false,
-            VersionStatus.NONE));
+            VersionStatus.NONE,
+            null));
     log.add(new LogEntry(0, arrived + "T03:00:00Z", null, "checkin", "vm", (long) number, null));
   }
 

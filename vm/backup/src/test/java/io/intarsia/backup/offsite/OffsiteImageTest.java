@@ -26,7 +26,8 @@ class OffsiteImageTest {
         null,
         null,
         false,
-        VersionStatus.NONE);
+        VersionStatus.NONE,
+        null);
   }
 
   @Test
