@@ -125,7 +125,8 @@ public sealed interface CatalogChange {
    *
    * @param isAutomatic whether the pin only holds newer versions back, so that the next ordinary
    *     version ends it
-   * @param isFallback whether it results from a removal or an undelete, and so releases nothing
+   * @param isFallback whether it results from a removal, an undelete or {@code --keep-default}, and
+   *     so releases nothing
    * @param statuses the changes that take effect with it
    */
   record DefaultSet(

@@ -36,7 +36,8 @@ public final class DefaultCommand extends LibraryCommand {
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default"
             + " version, the newest version is the default, unless it was held back.",
-        "The chosen version is released, and newer releases are withdrawn. If it was rejected or"
+        "The chosen version is released. Going back to an earlier release withdraws the later ones;"
+            + " releasing a candidate withdraws nothing. If the version was rejected or"
             + " withdrawn, or has failed a test, the command warns. Undoing a rollback ends the pin"
             + " that the rollback had set.");
     examples("intarsia default debian@2", "intarsia default debian newest");
@@ -79,9 +80,14 @@ public final class DefaultCommand extends LibraryCommand {
     }
   }
 
-  private static boolean isPatchRelease(VersionSummary version) {
-    return version.status().state() == ReleaseState.RELEASED
-        && version.status().patchStep() != null;
+  /** Whether this command has withdrawn a release of {@code patch}. */
+  private static boolean isWithdrawnUpdate(VersionSummary version, List<VersionSummary> before) {
+    return version.status().state() == ReleaseState.WITHDRAWN
+        && version.status().patchStep() != null
+        && before.stream()
+            .anyMatch(each ->
+                each.version() == version.version()
+                    && each.status().state() == ReleaseState.RELEASED);
   }
 
   @Override
@@ -104,7 +110,7 @@ public final class DefaultCommand extends LibraryCommand {
         .flatMap(each -> StatusReport.objection(each.status()).stream())
         .forEach(objection ->
             program.note(name + "@" + number + " is now the default, although it " + objection));
-    if (before.stream().anyMatch(each -> each.version() > number && isPatchRelease(each))) {
+    if (library.versions(name).stream().anyMatch(each -> isWithdrawnUpdate(each, before))) {
       program.hint(
           "'patch' keeps the withdrawn package versions out until you give it --retry; any other"
               + " update moves the pin");

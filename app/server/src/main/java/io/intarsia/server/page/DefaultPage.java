@@ -127,7 +127,7 @@ public record DefaultPage(
     if (base.version() == chosen) {
       return "is derived from " + base + ", which will be current.";
     }
-    return base.version() > chosen
+    return base.version() > chosen && !change.status().state().wasNeverReleased()
         ? "contains " + base + ", and should be rolled back too."
         : "is derived from " + base + ", and will be outdated until it is rebased.";
   }

@@ -17,6 +17,7 @@ import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.release.HoldReason;
+import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -235,7 +236,7 @@ record VersionCommit(
         catalog -> {
           Image now = Objects.requireNonNull(catalog.image(request.name()));
           workspace.permissions().requireCheckIn(request.name(), now);
-          return VersionRecord.of(CatalogChange.DefaultSet.of(now.id(), now.defaultVersion()));
+          return VersionRecord.of(ReleaseRules.keepingPin(now));
         });
   }
 

@@ -63,6 +63,7 @@ public record Overview(
     List<OutdatedImage> outdated =
         OutdatedImages.among(
             images.values(),
+            catalog,
             Parents.link(catalog, snapshot.versions()),
             name -> workspace.objects().get(name));
     Map<String, OutdatedImage> outdatedByName =

@@ -18,6 +18,7 @@ import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.service.ManifestCopies;
@@ -170,7 +171,7 @@ record Finishing(
         && image != null
         && image.chosenDefault() == null
         && image.versionCount() > 0) {
-      return VersionRecord.of(CatalogChange.DefaultSet.of(image.id(), image.defaultVersion()));
+      return VersionRecord.of(ReleaseRules.keepingPin(image));
     }
     if (sent.isCheckIn()) {
       SentNames.read(workspace)

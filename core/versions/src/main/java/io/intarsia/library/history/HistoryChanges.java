@@ -86,7 +86,8 @@ public final class HistoryChanges {
       throw new LibraryException(
           "'"
               + name
-              + "' has several versions: specify one as NAME@VERSION, or use --keep-last N or --all");
+              + "' has several versions: specify one as NAME@VERSION, or use --keep-last N or"
+              + " --all");
     }
     permissions.requireRemoval(found.image());
     int number = found.number();
@@ -277,11 +278,11 @@ public final class HistoryChanges {
     if (image.versionCount() > 1
         && Objects.equals(image.defaultVersion(), id.number())
         && !ImagePermissions.isServiceImage(image.name())
-        && catalog.status(id).state() == ReleaseState.RELEASED
         && new ReleaseStates(catalog).previousRelease(image) == null) {
+      boolean isRelease = catalog.status(id).state() == ReleaseState.RELEASED;
       throw new LibraryException(
-          "%1$s@%2$d is the only released version of '%1$s'; first choose another with 'intarsia default', or remove the image with --all"
-              .formatted(image.name(), id.number()));
+          "%1$s@%2$d is the %3$s version of '%1$s'; first choose another with 'intarsia default', or remove the image with --all"
+              .formatted(image.name(), id.number(), isRelease ? "only released" : "default"));
     }
   }
 

@@ -7,6 +7,7 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class OutdatedImages {
   /** The versions that another image is derived from. */
   private final Set<VersionId> usedAsBase = new HashSet<>();
 
+  private final ReleaseStates states;
   private final ObjectSource objects;
 
   /**
@@ -58,8 +60,9 @@ public final class OutdatedImages {
    */
   private record OldBase(VersionId version, boolean isWithdrawn, @Nullable OldBase next) {}
 
-  private OutdatedImages(Collection<Image> readable, ObjectSource objects) {
+  private OutdatedImages(Collection<Image> readable, Catalog catalog, ObjectSource objects) {
     readable.forEach(image -> images.put(image.id(), image));
+    this.states = new ReleaseStates(catalog);
     this.objects = objects;
   }
 
@@ -70,15 +73,18 @@ public final class OutdatedImages {
     Collection<Image> images = readable.views(catalog.images());
     List<Version> all = new ArrayList<>();
     catalog.eachVersion(all::add);
-    return among(images, Parents.link(catalog, all), objects);
+    return among(images, catalog, Parents.link(catalog, all), objects);
   }
 
   /** The same for a caller that has all versions, with parents before their children. */
   public static List<OutdatedImage> among(
-      Collection<Image> readable, List<Version> all, ObjectSource objects) {
-    OutdatedImages search = new OutdatedImages(readable, objects);
+      Collection<Image> readable, Catalog catalog, List<Version> all, ObjectSource objects)
+      throws IOException {
+    OutdatedImages search = new OutdatedImages(readable, catalog, objects);
     all.forEach(search::index);
-    all.forEach(search::visit);
+    for (Version version : all) {
+      search.visit(version);
+    }
     return search.found();
   }
 
@@ -157,7 +163,7 @@ public final class OutdatedImages {
   }
 
   /** Visits a version; parents must be visited before their children. */
-  private void visit(Version each) {
+  private void visit(Version each) throws IOException {
     VersionId version = each.id();
     VersionId parent = each.derivedFrom();
     OldBase bases = parent == null ? null : oldBases.get(parent);
@@ -167,10 +173,11 @@ public final class OutdatedImages {
     Image image = images.get(version.imageId());
     // With outdated ancestors of its own, an equal version still has to be replaced.
     if (image != null
-        && (defaultOf(image) > version.number() || isWithdrawn(each, image))
+        && (defaultOf(image) > version.number() || isPassedOver(each, image))
         && (bases != null || !equalsDefault(each))) {
       withOldVersions.add(image.id());
-      bases = new OldBase(version, isWithdrawn(each, image), bases);
+      boolean isWithdrawn = isPassedOver(each, image) && !states.isSuperseded(version);
+      bases = new OldBase(version, isWithdrawn, bases);
     }
     oldBases.put(version, bases);
     boolean isBehindHidden = image == null && each.present();
@@ -186,7 +193,7 @@ public final class OutdatedImages {
   }
 
   /** A higher number alone is not enough: a version from another store may be older despite it. */
-  private static boolean isWithdrawn(Version version, Image image) {
+  private static boolean isPassedOver(Version version, Image image) {
     return version.id().number() > defaultOf(image)
         && (image.chosenDefault() != null || !version.present());
   }

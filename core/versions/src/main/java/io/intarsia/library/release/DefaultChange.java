@@ -9,7 +9,6 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,7 +18,8 @@ import java.util.Objects;
  * @param imageId tells the image from another that takes its name
  * @param status the version's
  * @param from the number of the present default version
- * @param withdrawn the numbers of the newer releases, which are rolled back
+ * @param withdrawn the numbers of the newer releases, which are rolled back. Releasing a candidate
+ *     withdraws none
  * @param pins false if it undoes a rollback, and with it the pin that the rollback has set
  */
 public record DefaultChange(
@@ -34,23 +34,20 @@ public record DefaultChange(
     ReleaseStates states = new ReleaseStates(catalog);
     VersionStatus status = states.status(image, chosen);
     boolean undoesRollback = status.state() == ReleaseState.WITHDRAWN;
-    List<Integer> withdrawn = new ArrayList<>();
     for (Version newer : catalog.versions(image.id(), false).reversed()) {
       if (newer.id().equals(chosen.id())) {
         break;
       }
-      ReleaseState state = states.status(image, newer).state();
-      undoesRollback &= state.wasNeverReleased();
-      if (state == ReleaseState.RELEASED) {
-        withdrawn.add((int) newer.id().number());
-      }
+      undoesRollback &= states.status(image, newer).state().wasNeverReleased();
     }
+    List<Version> withdrawn =
+        status.state().wasNeverReleased() ? List.of() : states.replacedBy(image, chosen);
     return new DefaultChange(
         image.id(),
         new ImageReference(image.name(), (int) chosen.id().number()),
         status,
         Objects.requireNonNull(image.defaultVersion()).intValue(),
-        List.copyOf(withdrawn.reversed()),
+        withdrawn.stream().filter(Version::present).map(each -> (int) each.id().number()).toList(),
         !undoesRollback || wasPinnedBeforeRollback(catalog, chosen));
   }
 

@@ -43,6 +43,11 @@ public final class ReleaseRules {
     return new DefaultSet(image.id(), image.defaultVersion(), true, false, List.of());
   }
 
+  /** The pin of {@code --keep-default}. It is a user's, but chooses no version. */
+  public static DefaultSet keepingPin(Image image) {
+    return new DefaultSet(image.id(), image.defaultVersion(), false, true, List.of());
+  }
+
   /**
    * The change that makes a version the default.
    *
@@ -101,10 +106,7 @@ public final class ReleaseRules {
       throws IOException {
     return switch (change) {
       case VersionAdded added when Image.isService(added.imageName()) -> List.of(added);
-      case VersionAdded added ->
-          Stream.concat(
-                  rollbacksByRemoval(added.id()), add(added, stateIn(commit, added.id())).stream())
-              .toList();
+      case VersionAdded added -> afterRollbacks(add(added, stateIn(commit, added.id())));
       case CatalogChange.AttemptRecorded recorded ->
           List.of(
               new CatalogChange.AttemptRecorded(
@@ -159,14 +161,26 @@ public final class ReleaseRules {
     return List.of(added, automatic(added.id(), isNewest, false));
   }
 
+  /** Precedes the changes that add a release with the rollbacks that it would otherwise end. */
+  private List<CatalogChange> afterRollbacks(List<CatalogChange> changes) throws IOException {
+    List<VersionStatus.Entry> withdrawn =
+        changes.getFirst() instanceof VersionAdded added
+                && added.status().state() == ReleaseState.RELEASED
+            ? rollbacksByRemoval(added.id())
+            : List.of();
+    return withdrawn.isEmpty()
+        ? changes
+        : Stream.concat(Stream.of(new StatusChanged(withdrawn)), changes.stream()).toList();
+  }
+
   /**
-   * A removed default counts as withdrawn only until it has a successor, so that it can be
+   * A removed default counts as withdrawn only until a later version is released, so that it can be
    * undeleted. For a release of {@code patch}, the rollback must last.
    */
-  private Stream<CatalogChange> rollbacksByRemoval(VersionId next) throws IOException {
+  private List<VersionStatus.Entry> rollbacksByRemoval(VersionId next) throws IOException {
     Image image = image(next.imageId());
     if (image == null) {
-      return Stream.empty();
+      return List.of();
     }
     List<VersionStatus.Entry> withdrawn = new ArrayList<>();
     long last =
@@ -176,11 +190,12 @@ public final class ReleaseRules {
       VersionStatus status = catalog.status(id);
       if (status.patchStep() != null
           && status.state() == ReleaseState.RELEASED
+          && !states.isSuperseded(id)
           && !Objects.requireNonNull(catalog.version(id)).present()) {
         withdrawn.add(decision(id, ReleaseState.WITHDRAWN));
       }
     }
-    return withdrawn.isEmpty() ? Stream.empty() : Stream.of(new StatusChanged(withdrawn));
+    return withdrawn;
   }
 
   /** The state is in the version's own record, because a crash may keep none of the later ones. */
@@ -196,19 +211,19 @@ public final class ReleaseRules {
         && !(added.created().isBefore(other.created()) && added.created().isBefore(author.at()));
   }
 
-  /** An undeleted release takes its place again, as it does in an image without a pin. */
   private List<CatalogChange> undelete(VersionId id, CatalogChange change) throws IOException {
-    Image image = image(id.imageId());
+    Image image = catalog.image(id.imageId());
     Version version = catalog.version(id);
-    if (image == null || version == null || !states.isPassedOver(image, version)) {
+    if (image == null || version == null || Image.isService(image.name())) {
       return List.of(change);
     }
-    if (!states.wasReleased(version)) {
-      return after(guard(id), change);
+    Undeletion undeletion = new Undeletion(catalog, states, image, version);
+    List<CatalogChange> changes = new ArrayList<>(states.migration.changes(image.id()));
+    if (undeletion.wasRolledBack()) {
+      changes.add(new StatusChanged(List.of(decision(id, ReleaseState.WITHDRAWN))));
     }
-    return catalog.isPinAutomatic(image.id())
-        ? List.of(change, automatic(id, false, true))
-        : List.of(change);
+    changes.addAll(undeletion.complete(change));
+    return changes;
   }
 
   private static DefaultSet automatic(VersionId id, boolean isNewest, boolean isFallback) {
@@ -241,24 +256,32 @@ public final class ReleaseRules {
     return newest.equals(previous.id()) ? null : automatic(previous.id(), false, true);
   }
 
-  /** Releases the new default version, and withdraws the releases that are newer. */
+  /** Releases the new default version, and records what that means for the other versions. */
   private DefaultSet withStates(DefaultSet set) throws IOException {
     List<VersionStatus.Entry> changes = new ArrayList<>(signed(set.statuses()));
     Image image = image(set.imageId());
-    Long chosen = set.number() != null || image == null ? set.number() : image.newestVersion();
-    if (image != null && !Objects.equals(chosen, image.defaultVersion())) {
-      boolean isNewer = false;
+    Long number = set.number() != null || image == null ? set.number() : image.newestVersion();
+    Version chosen = number == null ? null : catalog.version(new VersionId(set.imageId(), number));
+    if (image != null && chosen != null && !Objects.equals(number, image.defaultVersion())) {
+      if (!set.releasesVersion()
+          && (catalog.status(chosen.id()).state() != ReleaseState.RELEASED
+              || states.isSuperseded(chosen.id()))) {
+        changes.add(decision(chosen.id(), ReleaseState.RELEASED));
+      }
       for (Version version : catalog.versions(image.id(), false)) {
-        boolean isChosen = Objects.equals(chosen, version.id().number());
-        ReleaseState state =
-            isChosen ? ReleaseState.RELEASED : states.status(image, version).state();
-        if (isNewer && state == ReleaseState.RELEASED) {
-          state = ReleaseState.WITHDRAWN;
-        }
-        if (state != catalog.status(version.id()).state() && !(isChosen && set.releasesVersion())) {
+        ReleaseState state = states.status(image, version).state();
+        if (!version.id().equals(chosen.id()) && state != catalog.status(version.id()).state()) {
           changes.add(decision(version.id(), state));
         }
-        isNewer |= isChosen;
+      }
+      changes.addAll(rollbacksByRemoval(chosen.id()));
+      boolean isRollback = !states.status(image, chosen).state().wasNeverReleased();
+      for (Version replaced : states.replacedBy(image, chosen)) {
+        if (!isRollback) {
+          changes.add(signed(replaced.id(), ReleaseStates.SUPERSEDED));
+        } else if (replaced.present() || states.isSuperseded(replaced.id())) {
+          changes.add(decision(replaced.id(), ReleaseState.WITHDRAWN));
+        }
       }
     }
     return new DefaultSet(
@@ -266,7 +289,11 @@ public final class ReleaseRules {
   }
 
   private VersionStatus.Entry decision(VersionId id, ReleaseState state) {
-    return new VersionStatus.Entry(id, VersionStatus.of(state, "").signed(_ -> author));
+    return signed(id, VersionStatus.of(state, ""));
+  }
+
+  private VersionStatus.Entry signed(VersionId id, VersionStatus status) {
+    return new VersionStatus.Entry(id, status.signed(_ -> author));
   }
 
   private List<VersionStatus.Entry> signed(List<VersionStatus.Entry> entries) {

@@ -127,6 +127,47 @@ class ReleaseStateTest {
   }
 
   @Test
+  void releasingAnOlderCandidateIsNoRollback() throws IOException {
+    run("add web");
+    addHeldBack();
+    run("add web", "add web", "add shop --derived-from web@4", "remove web@3", "default web@2");
+    assertThat(states("")).isEqualTo("released released* released");
+    assertThat(Run.json(home, "list", "--removed").findValuesAsString("state"))
+        .containsExactly("released");
+    assertThat(Run.at(home, "--json", "outdated").text()).doesNotContain("withdrawn\": \"web");
+
+    run("add web", "default web@5", "remove web@5");
+    assertThat(states("")).as("the previous release").isEqualTo("released released* released");
+    run("remove web@2");
+    assertThat(states("")).isEqualTo("released released*");
+    run("undelete web@2", "undelete web@5", "default web@2");
+    assertThat(states("")).isEqualTo("released released* released withdrawn");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1234", "2143", "3412", "4321", "3124", "4132"})
+  void undeletingRestoresStatesAndThePinInAnyOrder(String order) throws IOException {
+    run("add web", "add web", "add web", "default web@2", "add web");
+    reject(4);
+    run("remove web@2", "remove web --all");
+    order.chars().forEach(number -> run("undelete web@" + (char) number));
+    run("rebuild catalog", "add web");
+    assertThat(states("")).isEqualTo("released released* withdrawn rejected candidate");
+  }
+
+  @Test
+  void onlyAnotherReleaseKeepsAnUndeletedVersionFromItsPlace() {
+    run("add web", "add web", "remove web@2", "add web --keep-default", "undelete web@2");
+    assertThat(states("")).isEqualTo("released released* candidate");
+
+    run("remove web@2", "default web@1", "undelete web@2");
+    assertThat(states("")).isEqualTo("released* withdrawn candidate");
+
+    run("default web@3", "remove web@3", "add web", "undelete web@3", "add web");
+    assertThat(states("")).isEqualTo("released withdrawn released released released*");
+  }
+
+  @Test
   void anUndeletedCandidateStaysHeldBackUntilAnOrdinaryVersionFollows() {
     run(
         "add web",
@@ -144,6 +185,7 @@ class ReleaseStateTest {
     run("add web --keep-default", "add web --keep-default");
     reject(1);
     assertThat(states("")).isEqualTo("rejected* candidate");
+    assertThat(Run.at(home, "remove", "web@1").err()).contains("first choose another");
     assertThat(Run.good(home, "show", "web").text())
         .contains("rejected: it is broken (", "never scanned");
     assertThat(Run.at(home, "default", "web@1").err())
@@ -251,6 +293,19 @@ class ReleaseStateTest {
       }
       assertThat(store.run("versions web").text())
           .containsPattern("1\\* .*released.*\n +3 .*candidate");
+
+      for (String command :
+          List.of(
+              "remove web --all",
+              "undelete web@3",
+              "undelete web@2",
+              "undelete web@1",
+              "checkin ~/disk web")) {
+        Run run = store.run(command);
+        assertThat(run.status()).as(run.err()).isZero();
+      }
+      assertThat(store.run("versions web").text())
+          .containsPattern("2\\* .*released.*\n +3 .*candidate.*\n +4 .*candidate");
     }
   }
 
