@@ -50,7 +50,8 @@ class OutputTest {
     assertThat(Run.good(home, "-q", "list").text()).contains("web");
     assertThat(Run.good(home, "-q", "remove", "web@1", "--dry-run").text()).contains("would");
     assertThat(Run.json(home, "-q", "checkin", disk, "web").get("version").asInt()).isEqualTo(2);
-    assertThat(Run.good(home, "-q", "checkout", "web", out + ".vdi").err()).contains("raw disk");
+    Run.good(home, "checkin", Files.writeString(home.resolve("odd"), "x").toString(), "odd");
+    assertThat(Run.good(home, "-q", "checkout", "odd", out + ".vdi").err()).contains("padded");
     assertThat(Run.at(home, "-q", "checkout", "none", out).err()).contains("no image");
     String key = Files.write(home.resolve("key"), new byte[32]).toString();
     assertThat(Run.good(home, "-q", "--store", out, "--key-file", key, "init", "--encrypt").text())

@@ -14,15 +14,15 @@ class ProgressOptionTest {
 
   @Test
   void progressWarningsAndErrorsAreLinesOfJson() throws IOException {
-    Path disk = Files.writeString(home.resolve("disk.raw"), "x".repeat(8192));
+    Path disk = Files.writeString(home.resolve("disk.raw"), "x".repeat(8191));
     Run stored = Run.good(home, "--progress", "json", "-v", "checkin", disk.toString(), "web");
     Run warned = Run.good(home, "checkout", "web", home + "/raw.qcow2", "-q", "--progress=json");
     Run failed = Run.at(home, "show", "none", "--progress", "json");
 
     assertThat(stored.text()).startsWith("web@1");
-    assertThat(warned.err()).contains("\"doneBytes\":8192,\"totalBytes\":8192");
+    assertThat(warned.err()).contains("\"doneBytes\":8191,\"totalBytes\":8191");
     assertThat((stored.err() + warned.err() + failed.err()).lines())
         .map(line -> JsonMapper.shared().readTree(line).get("type").asString())
-        .containsSubsequence("info", "progress", "warning", "progress", "error");
+        .containsSubsequence("info", "progress", "progress", "warning", "error");
   }
 }

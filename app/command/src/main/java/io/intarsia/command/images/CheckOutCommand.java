@@ -23,6 +23,7 @@ import io.intarsia.library.file.WriteFile;
 import io.intarsia.library.layers.Layer;
 import io.intarsia.library.layers.WriteLayers;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class CheckOutCommand extends LibraryCommand {
                   "--format",
                   "FORMAT",
                   "The output format: raw, qcow2, vmdk, vmdk-stream (streamOptimized), vdi, vhd or"
-                      + " vhdx. Default: raw, regardless of the file extension.")
+                      + " vhdx. Default: the format that FILE's extension names, or else raw.")
               .converters(Formats::toWrite)
               .completionCandidates(CheckOutRequest.formats()));
   private final Argument<String> disk =
@@ -55,7 +56,7 @@ public final class CheckOutCommand extends LibraryCommand {
           "--compress",
           "zlib|zstd",
           CompressOption.class,
-          "With --format qcow2: compress the data with zlib or zstd.");
+          "For qcow2: compress the data with zlib or zstd.");
   private final Argument<ImageReference> backing =
       versionOption(
           "--backing",
@@ -87,6 +88,12 @@ public final class CheckOutCommand extends LibraryCommand {
           "Do not wait for FILE to be flushed to disk. After a power failure, FILE may be"
               + " incomplete and must be checked out again.");
 
+  private final Argument<Boolean> yes =
+      flag(
+          "--yes",
+          "Do not ask before replacing a file or device whose data is not stored. Only a terminal"
+              + " is asked.");
+
   public CheckOutCommand(Intarsia program) {
     super(
         program,
@@ -96,10 +103,9 @@ public final class CheckOutCommand extends LibraryCommand {
     withoutOtherStoreWarning();
     examples(
         "intarsia checkout debian debian.raw",
-        "intarsia checkout debian@1 debian.qcow2 --format qcow2",
-        "intarsia checkout debian small.qcow2 --format qcow2 --compress zstd",
-        "intarsia checkout web@3 web.qcow2 --format qcow2 --backing debian@1 --backing-file"
-            + " debian.qcow2",
+        "intarsia checkout debian@1 debian.qcow2",
+        "intarsia checkout debian small.qcow2 --compress zstd",
+        "intarsia checkout web@3 web.qcow2 --backing debian@1 --backing-file" + " debian.qcow2",
         "intarsia checkout web@3 images --layers",
         "intarsia checkout web@3 web.qcow2 --original",
         "intarsia checkout debian debian.vmdk --format vmdk-stream",
@@ -123,7 +129,6 @@ public final class CheckOutCommand extends LibraryCommand {
       throw program.wrongUsage(contradiction);
     }
     checkOutput();
-    warnAboutExtension();
   }
 
   private void checkOutput() {
@@ -151,21 +156,8 @@ public final class CheckOutCommand extends LibraryCommand {
   }
 
   private String format() {
-    return format.orElse("raw");
-  }
-
-  /** Warns about a raw disk with a container's extension, which confuses other programs. */
-  private void warnAboutExtension() {
-    String implied = ImageExtensions.impliedFormat(file.get());
-    if (format.isAbsent() && implied != null) {
-      program.note(
-          "writing '"
-              + file.get()
-              + "' as a raw disk; for a "
-              + implied
-              + " image, add --format "
-              + implied);
-    }
+    String implied = original.get() ? null : ImageExtensions.impliedFormat(file.get());
+    return format.orElse(implied == null ? "raw" : implied);
   }
 
   private boolean toStandardOutput() {
@@ -215,6 +207,7 @@ public final class CheckOutCommand extends LibraryCommand {
             true,
             qcow2(),
             noSync.get());
+    confirmReplacement(library, request);
     CheckOutResult result =
         original.get()
             ? writeOriginal(library, request.file())
@@ -234,6 +227,24 @@ public final class CheckOutCommand extends LibraryCommand {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  private void confirmReplacement(LibraryServices library, CheckOutRequest request)
+      throws IOException {
+    Path target = request.file();
+    if (target == null || yes.get() || !program.streams().canAsk()) {
+      return;
+    }
+    VersionDetails version = library.show(request.image());
+    int disks = original.get() || !disk.isAbsent() ? 1 : version.disks().size();
+    for (Path each : CheckOutRequest.files(target, disks)) {
+      if (new ReplacedDisk(library, version.summary().image(), each).mayBeOnlyCopy()
+          && !program
+              .streams()
+              .confirms(each + " holds data that may not be stored. Replace it?")) {
+        throw new LibraryException(each + " was not replaced");
+      }
+    }
   }
 
   private CheckOutResult writeOriginal(LibraryServices library, @Nullable Path target)

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Scanner;
 
 /**
  * The standard streams and environment of a command.
@@ -38,6 +39,22 @@ public record Streams(
   public static Streams silent(OutputStream out, Map<String, String> environment) {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     return new Streams(InputStream.nullInputStream(), out, nowhere, false, false, environment);
+  }
+
+  /** Whether a person can be asked a question. */
+  public boolean canAsk() {
+    return errIsTerminal && inIsTerminal();
+  }
+
+  /** Asks a question whose default answer is no. Without a terminal, that is the answer. */
+  public boolean confirms(String question) {
+    if (!canAsk()) {
+      return false;
+    }
+    err.print(MessageLine.printable(question) + " [y/N] ");
+    err.flush();
+    Scanner lines = new Scanner(in, StandardCharsets.UTF_8);
+    return lines.hasNextLine() && lines.nextLine().strip().matches("(?i)y|yes");
   }
 
   /** Whether the input is that of the process, and a terminal. */

@@ -42,7 +42,7 @@ public record FileState(long size, long mtimeNanos, long ctimeNanos, long inode,
     return type(path) == REGULAR;
   }
 
-  static boolean isBlockDevice(Path path) throws IOException {
+  public static boolean isBlockDevice(Path path) throws IOException {
     return type(path) == BLOCK_DEVICE;
   }
 

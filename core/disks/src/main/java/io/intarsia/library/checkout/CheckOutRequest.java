@@ -3,6 +3,7 @@ package io.intarsia.library.checkout;
 import io.intarsia.library.reference.ImageReference;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,15 @@ public record CheckOutRequest(
         .verify(verify)
         .qcow2(qcow2)
         .skipSync(skipSync);
+  }
+
+  /** The files to which so many disks are written. */
+  public static List<Path> files(Path file, int disks) {
+    return disks == 1
+        ? List.of(file)
+        : IntStream.range(0, disks)
+            .mapToObj(i -> file.resolveSibling(file.getFileName() + "." + i))
+            .toList();
   }
 
   /** The supported output formats. */

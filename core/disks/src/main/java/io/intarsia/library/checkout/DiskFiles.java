@@ -79,10 +79,9 @@ final class DiskFiles {
               + disks
               + " disks, but this output can hold only one; choose a disk with --disk");
     }
-    List<Path> files = new ArrayList<>();
-    for (int i = 0; i < disks; i++) {
-      files.add(file.resolveSibling(file.getFileName() + "." + i));
-      OutputGuard.requireUnused(files.getLast()); // before the first file is replaced
+    List<Path> files = CheckOutRequest.files(file, disks);
+    for (Path each : files) {
+      OutputGuard.requireUnused(each); // before the first file is replaced
     }
     return files;
   }
@@ -222,7 +221,8 @@ final class DiskFiles {
       throw new LibraryException(
           "'"
               + file
-              + "' is not a regular file, so only raw images can be written to it; use --format raw");
+              + "' is not a regular file, so only raw images can be written to it; use --format"
+              + " raw");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent, new LinkOption[0])) {

@@ -27,7 +27,16 @@ enum ForeignSignatures {
   APPLE_SPARSE("sprs\0\0", "a macOS sparse image; convert it to a raw disk with 'hdiutil convert'"),
   SESPARSE(
       "\u00BE\u00BA\u00FE\u00CA\0\0\0\0",
-      "a SESPARSE extent, which holds only the changes of a VMware snapshot; convert its .vmdk descriptor with qemu-img first"),
+      "a SESPARSE extent, which holds only the changes of a VMware snapshot; convert its .vmdk"
+          + " descriptor with qemu-img first"),
+  UML_COW(
+      "OOOM\0\0\0",
+      "a User-mode Linux COW file, which holds only changes; merge it with 'uml_moo' first"),
+  DM_SNAPSHOT(
+      "SnAp\u0001\0\0\0",
+      "the COW store of an LVM snapshot, which holds only changes; check in the snapshot's volume"
+          + " instead"),
+  RBD_DIFF("rbd diff v", "a Ceph RBD diff, which holds only changes; use 'rbd export' instead"),
   BOCHS("Bochs Virtual HD Image", "a Bochs image; convert it with qemu-img first");
 
   /** The last 512 bytes of Apple's disk images begin with this. */
@@ -76,7 +85,8 @@ enum ForeignSignatures {
     if (isWebPage(file)) {
       throw new UnsupportedException(
           where,
-          "the file is a web page (HTML or XML), not a disk image; check the download URL, or use --format raw to store the file unchanged");
+          "the file is a web page (HTML or XML), not a disk image; check the download URL, or use"
+              + " --format raw to store the file unchanged");
     }
     if (ARCHIVE_PART_NAME.matcher(where).matches()) {
       throw new UnsupportedException(
@@ -85,8 +95,8 @@ enum ForeignSignatures {
     if (EXTENT_NAME.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "the file is one extent of a split disk. To store the whole disk, specify the small .vmdk descriptor file"
-              + " and add --allow-backing DIR, where DIR contains the extents; "
+          "the file is one extent of a split disk. To store the whole disk, specify the small .vmdk"
+              + " descriptor file and add --allow-backing DIR, where DIR contains the extents; "
               + RAW);
     }
   }

@@ -74,9 +74,13 @@ public final class FuzzedImage {
 
   /** Returns up to the first MiB of the disk, or an empty array if the image was rejected. */
   public static byte[] tryToRead(byte[] file, String format) throws IOException {
+    return tryToRead(file, format, BackingFiles.none("fuzzed"));
+  }
+
+  public static byte[] tryToRead(byte[] file, String format, BackingFiles files)
+      throws IOException {
     MemorySource source = new MemorySource("fuzzed", file);
-    try (DiskImage image =
-        DiskImages.open(source, format, BackingFiles.none("fuzzed"), IN_MEMORY)) {
+    try (DiskImage image = DiskImages.open(source, format, files, IN_MEMORY)) {
       ByteSource disk = image.disk();
       if (disk.size() <= 16 * MAX_READ) {
         long hole = disk.nextHole(disk.nextData(0));

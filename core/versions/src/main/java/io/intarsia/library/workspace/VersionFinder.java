@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves references to images and versions. */
 public final class VersionFinder {
+  private static final String UNDELETE_HINT =
+      "run 'intarsia list --removed' to see what 'intarsia undelete' can bring back";
+
   private VersionFinder() {}
 
   /** A version that is not removed, and its image. */
@@ -82,10 +85,18 @@ public final class VersionFinder {
       if (live.name().equals(name) && permissions.mayUse(live)) {
         return new NoSuchVersionException(
             ("there is no image '%1$s', only a live image: export it with 'intarsia nbd live/%1$s',"
-                    + " store it as an image with 'intarsia commit %1$s NEW_IMAGE', or delete it with"
-                    + " 'intarsia discard %1$s'")
+                 + " store it as an image with 'intarsia commit %1$s NEW_IMAGE', or delete it with"
+                 + " 'intarsia discard %1$s'")
                 .formatted(name));
       }
+    }
+    Image emptied = catalog.image(name);
+    if (emptied != null
+        && emptied.versionCount() == 0
+        && permissions.maySee(emptied)
+        && !catalog.versions(emptied.id(), true).isEmpty()) {
+      return new NoSuchVersionException(
+          "there is no image '" + name + "': its versions were removed; " + UNDELETE_HINT);
     }
     List<String> others =
         names(permissions, catalog).stream().filter(each -> !each.equals(name)).toList();
@@ -149,19 +160,15 @@ public final class VersionFinder {
   /** Throws {@link NoSuchVersionException} if a version is null or removed. */
   public static Version requirePresent(Image image, long number, @Nullable Version version)
       throws NoSuchVersionException {
-    if (version == null || !version.present()) {
-      String state =
-          version == null
-              ? "has no version " + number
-              : "no longer has version " + number + ", which was removed";
+    if (version == null) {
       throw new NoSuchVersionException(
-          "image '"
-              + image.name()
-              + "' "
-              + state
-              + "; run 'intarsia versions "
-              + image.name()
-              + "' to list its versions");
+          "image '%1$s' has no version %2$d; run 'intarsia versions %1$s' to list its versions"
+              .formatted(image.name(), number));
+    }
+    if (!version.present()) {
+      throw new NoSuchVersionException(
+          "image '%s' no longer has version %d, which was removed; %s"
+              .formatted(image.name(), number, UNDELETE_HINT));
     }
     return version;
   }

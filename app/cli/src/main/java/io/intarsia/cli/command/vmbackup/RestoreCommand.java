@@ -21,7 +21,6 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.process.Launcher;
 import io.intarsia.remote.protocol.Failure;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 public final class RestoreCommand extends LibraryCommand {
@@ -281,13 +279,9 @@ public final class RestoreCommand extends LibraryCommand {
 
   private boolean confirm(Path shared) {
     return yes.get()
-        || Optional.ofNullable(System.console())
-            .filter(Console::isTerminal)
-            .map(console ->
-                console.readLine(
-                    "Other hosts may use %s. Is the VM off on all of them? [y/N] ", shared))
-            .filter(answer -> answer.strip().matches("(?i)y|yes"))
-            .isPresent();
+        || program
+            .streams()
+            .confirms("Other hosts may use " + shared + ". Is the VM off on all of them?");
   }
 
   private Path serverStore(LibraryServices library) {

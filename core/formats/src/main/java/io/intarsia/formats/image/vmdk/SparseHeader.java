@@ -30,10 +30,7 @@ record SparseHeader(
 
   /** Reads the header, and the footer if indicated. Rejects later versions and non-deflate data. */
   static SparseHeader read(ByteSource file) throws IOException {
-    boolean esx =
-        file.size() >= VmdkLayout.HEADER_BYTES
-            && LittleEndian.i32(file.read(0, Integer.BYTES), 0) == VmdkLayout.ESX_MAGIC;
-    if (esx) {
+    if (isEsx(file)) {
       return parseEsx(file);
     }
     SparseHeader header = parse(file, 0);
@@ -49,6 +46,11 @@ record SparseHeader(
       throw new MalformedException(file.description(), "the VMDK footer contradicts the header");
     }
     return footer;
+  }
+
+  static boolean isEsx(ByteSource file) throws IOException {
+    return file.size() >= VmdkLayout.HEADER_BYTES
+        && LittleEndian.i32(file.read(0, Integer.BYTES), 0) == VmdkLayout.ESX_MAGIC;
   }
 
   /**
@@ -166,6 +168,11 @@ record SparseHeader(
     if (tableEntries < 1 || tableEntries > VmdkLayout.MAX_TABLE_ENTRIES) {
       throw new MalformedException(where, "invalid VMDK grain table size: " + tableEntries);
     }
+  }
+
+  /** Whether this is the capacity for that size, which VirtualBox rounds up to whole grains. */
+  boolean holds(long sectors) {
+    return sectors <= capacity && capacity - sectors < grainSectors;
   }
 
   boolean isCompressed() {

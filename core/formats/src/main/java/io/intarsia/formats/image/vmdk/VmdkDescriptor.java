@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param contentId changes when the disk is written; {@link #NO_PARENT} when it is not stated
  * @param parentContentId the parent's content ID when this image was created
  * @param parentName as the image states it
+ * @param parentUuid VirtualBox's only mark of a differencing disk; null in a base disk
  * @param tracked whether the disk has a change tracking (CTK) file
  * @param sectorBytes that the guest sees; 0 when it is not stated
  */
@@ -28,6 +30,7 @@ record VmdkDescriptor(
     long contentId,
     long parentContentId,
     @Nullable String parentName,
+    @Nullable String parentUuid,
     List<Extent> extents,
     boolean tracked,
     int sectorBytes) {
@@ -39,6 +42,18 @@ record VmdkDescriptor(
 
   private static final Pattern ENCODING =
       Pattern.compile("(?im)^\\s*encoding\\s*=\\s*\"?([\\w.:-]+)");
+
+  /** VMware writes Windows code pages under ICU's names, which Java lacks or defines otherwise. */
+  private static final Map<String, String> CODE_PAGES =
+      Map.of(
+          "shift_jis", "windows-31j",
+          "big5", "x-windows-950",
+          "gbk", "x-mswin-936",
+          "windows-936-2000", "x-mswin-936",
+          "windows-949-2000", "x-windows-949",
+          "windows-950-2000", "x-windows-950",
+          "windows-874-2000", "x-windows-874");
+
   private static final Pattern EXTENT =
       Pattern.compile(
           "(RW|RDONLY|NOACCESS)\\s+(\\d{1,18})\\s+(\\w+)(?:\\s+\"([^\"]*)\"(?:\\s+(\\d{1,18}))?)?.*");
@@ -46,13 +61,18 @@ record VmdkDescriptor(
   /**
    * An extent of a type such as {@code FLAT}, starting at sector {@code startSector} of its file.
    */
-  record Extent(String access, long sectors, String type, String name, long startSector) {}
+  record Extent(String access, long sectors, String type, String name, long startSector) {
+    /** Whether a parent's data shows through where the extent has none. */
+    boolean isSparse() {
+      return type.endsWith("SPARSE");
+    }
+  }
 
   /** Parses the text up to the first zero, in the encoding that it declares, or else UTF-8. */
   static VmdkDescriptor parse(String where, byte[] bytes) throws IOException {
     String ascii = TextSignature.of(bytes);
     Matcher declared = ENCODING.matcher(ascii);
-    Charset charset = declared.find() ? Charset.forName(declared.group(1), UTF_8) : UTF_8;
+    Charset charset = declared.find() ? charset(declared.group(1)) : UTF_8;
     String text = new String(bytes, charset).replace("\uFEFF", "");
     int end = text.indexOf(0);
     if (end >= 0 && end < MIN_CHARS && ascii.length() >= MIN_CHARS) {
@@ -61,6 +81,7 @@ record VmdkDescriptor(
     long contentId = NO_PARENT;
     long parentContentId = NO_PARENT;
     String parentName = null;
+    String parentUuid = null;
     boolean tracked = false;
     int sectorBytes = 0;
     List<Extent> extents = new ArrayList<>();
@@ -79,7 +100,8 @@ record VmdkDescriptor(
       switch (line.substring(0, equals).strip().toLowerCase(Locale.ROOT)) {
         case "cid" -> contentId = contentId(where, value);
         case "parentcid" -> parentContentId = contentId(where, value);
-        case "parentfilenamehint" -> parentName = value;
+        case "parentfilenamehint" -> parentName = value.isEmpty() ? null : value;
+        case "ddb.uuid.parent" -> parentUuid = value.matches("[-0{} ]*") ? null : value;
         case "changetrackpath" -> tracked = true;
         case "ddb.logicalsectorsize" -> sectorBytes = value.equals("4096") ? 4096 : 512;
         case "encryption.keysafe" ->
@@ -92,7 +114,11 @@ record VmdkDescriptor(
           where, "the VMDK disk has " + extents.size() + " extents; the limit is " + MAX_EXTENTS);
     }
     return new VmdkDescriptor(
-        contentId, parentContentId, parentName, extents, tracked, sectorBytes);
+        contentId, parentContentId, parentName, parentUuid, extents, tracked, sectorBytes);
+  }
+
+  private static Charset charset(String name) {
+    return Charset.forName(CODE_PAGES.getOrDefault(name.toLowerCase(Locale.ROOT), name), UTF_8);
   }
 
   /** Rejects a file name that was not decoded. Elsewhere, such bytes do no harm. */
@@ -143,7 +169,10 @@ record VmdkDescriptor(
     return extents.stream().map(Extent::name).filter(name -> !name.isEmpty()).toList();
   }
 
+  /** Each program marks a differencing disk in its own way, so any one mark is enough. */
   boolean hasParent() {
-    return parentContentId != NO_PARENT;
+    return parentContentId != NO_PARENT
+        || ((parentName != null || parentUuid != null)
+            && (extents.isEmpty() || extents.stream().anyMatch(Extent::isSparse)));
   }
 }

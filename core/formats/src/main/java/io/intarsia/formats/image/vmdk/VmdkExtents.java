@@ -29,12 +29,13 @@ final class VmdkExtents implements AutoCloseable {
   }
 
   /** Adds a sparse extent, whose file stays the caller's. */
-  void addSparse(ByteSource file, SparseHeader header) throws IOException {
-    ByteSource below = parentAt(size, header.diskBytes());
+  void addSparse(ByteSource file, SparseHeader header, long sectors) throws IOException {
+    long length = sectors * VmdkLayout.SECTOR;
+    ByteSource below = parentAt(size, length);
     GrainTables tables = new GrainTables(file, header);
     sparse.add(tables);
     GrainMap map = new GrainMap(file, header, tables);
-    add(new MappedDisk(file.description() + " > disk", header.diskBytes(), map, below));
+    add(new MappedDisk(file.description() + " > disk", length, map, below));
   }
 
   /** Opens what a descriptor names and adds it. */
@@ -73,11 +74,11 @@ final class VmdkExtents implements AutoCloseable {
 
   private void addSparse(VmdkDescriptor.Extent extent, ByteSource file) throws IOException {
     SparseHeader header = SparseHeader.read(file);
-    if (header.capacity() != extent.sectors()) {
+    if (!header.holds(extent.sectors())) {
       throw new MalformedException(
           file.description(), "the extent size does not match the VMDK descriptor");
     }
-    addSparse(file, header);
+    addSparse(file, header, extent.sectors());
   }
 
   private void add(ByteSource part) throws IOException {

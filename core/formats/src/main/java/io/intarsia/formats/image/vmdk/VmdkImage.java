@@ -38,13 +38,21 @@ public final class VmdkImage extends ContainerImage {
   public static VmdkImage open(ByteSource file, BackingFiles files, BackingOpener opener)
       throws IOException {
     SparseHeader header = isSparse(file) ? SparseHeader.read(file) : null;
+    if (header != null && SparseHeader.isEsx(file)) {
+      throw new UnsupportedException(
+          file.description(),
+          "the file holds only the changes of an ESXi snapshot; specify its small .vmdk descriptor"
+              + " file and add --allow-backing DIR, where DIR contains the VM's disks");
+    }
     VmdkDescriptor descriptor = descriptor(file, header);
     DiskImage parent = openParent(file, descriptor, files, opener);
     VmdkExtents extents =
         new VmdkExtents(file.description(), parent == null ? null : parent.disk());
     try {
       if (header != null && header.capacity() > 0) {
-        extents.addSparse(file, header);
+        List<VmdkDescriptor.Extent> own = descriptor == null ? List.of() : descriptor.extents();
+        boolean isRounded = own.size() == 1 && header.holds(own.getFirst().sectors());
+        extents.addSparse(file, header, isRounded ? own.getFirst().sectors() : header.capacity());
       } else if (descriptor != null) {
         files.expect(descriptor.fileNames());
         for (VmdkDescriptor.Extent extent : descriptor.extents()) {
@@ -64,12 +72,14 @@ public final class VmdkImage extends ContainerImage {
   public static void requireWhole(ByteSource file) throws IOException {
     SparseHeader header = isSparse(file) ? SparseHeader.read(file) : null;
     VmdkDescriptor descriptor = header == null ? null : descriptor(file, header);
-    if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
+    if (header != null
+        && !SparseHeader.isEsx(file)
+        && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "the file is one extent of a split VMDK disk. To store the whole disk, specify the small .vmdk descriptor"
-              + " file and add --allow-backing DIR, where DIR contains the extents. To store only this extent, use"
-              + " --format vmdk");
+          "the file is one extent of a split VMDK disk. To store the whole disk, specify the small"
+              + " .vmdk descriptor file and add --allow-backing DIR, where DIR contains the"
+              + " extents. To store only this extent, use --format vmdk");
     }
   }
 
@@ -137,6 +147,13 @@ public final class VmdkImage extends ContainerImage {
       return null;
     }
     String name = descriptor.parentName();
+    if (name == null && descriptor.parentUuid() != null) {
+      throw new UnsupportedException(
+          file.description(),
+          "the file is a differencing VMDK image whose parent has UUID "
+              + descriptor.parentUuid()
+              + "; convert it to a full image with 'VBoxManage clonemedium'");
+    }
     if (name == null) {
       throw new MalformedException(
           file.description(), "the delta disk does not record its parent's file name");
@@ -145,6 +162,7 @@ public final class VmdkImage extends ContainerImage {
     DiskImage parent = opener.openOrClose(backing, null);
     if (parent instanceof VmdkImage vmdk
         && vmdk.descriptor != null
+        && descriptor.parentContentId() != VmdkDescriptor.NO_PARENT
         && vmdk.descriptor.contentId() != descriptor.parentContentId()) {
       parent.close();
       throw new MalformedException(

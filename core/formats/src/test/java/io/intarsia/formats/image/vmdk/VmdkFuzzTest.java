@@ -3,6 +3,8 @@ package io.intarsia.formats.image.vmdk;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.FuzzedImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,8 +72,17 @@ class VmdkFuzzTest {
   void anyExtentOfEsxiIsReadOrRefused(byte[] input) throws IOException {
     byte[] extent = Arrays.copyOf("COWD".getBytes(StandardCharsets.US_ASCII), 4 + input.length);
     System.arraycopy(input, 0, extent, 4, input.length);
-    FuzzedImage.tryToRead(extent, "vmdk");
-    INPUTS.parsed(FuzzedImage.tryToRead(Arrays.copyOf(extent, 1 << 16), "vmdk").length > 0);
+    tryToReadEsxi(extent);
+    INPUTS.parsed(tryToReadEsxi(Arrays.copyOf(extent, 1 << 16)).length > 0);
+  }
+
+  /** Reads the extent through a descriptor of its size, since it is refused alone. */
+  static byte[] tryToReadEsxi(byte[] extent) throws IOException {
+    long sectors = extent.length < 16 ? 1 : LittleEndian.u32(extent, 12);
+    return FuzzedImage.tryToRead(
+        ("RW " + sectors + " VMFSSPARSE \"delta\"\n").getBytes(StandardCharsets.US_ASCII),
+        "vmdk",
+        name -> new BackingFiles.Backing(new MemorySource(name, extent), BackingFiles.none(name)));
   }
 
   static Stream<byte[]> descriptors() {

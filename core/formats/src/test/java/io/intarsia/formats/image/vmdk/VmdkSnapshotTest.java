@@ -15,6 +15,7 @@ import io.intarsia.formats.image.FuzzedImage;
 import io.intarsia.formats.image.Qemu;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,7 +85,61 @@ class VmdkSnapshotTest {
     try (DiskImage image = open("vm-000001.vmdk")) {
       Qemu.assertSame(image.disk(), Qemu.read(directory.resolve("vm-000001.vmdk")), random);
     }
-    FuzzedImage.damage(deltaExtent, "vmdk", 500, 4096, _ -> {});
+    for (int i = 0; i < 500; i++) {
+      byte[] damaged = deltaExtent.clone();
+      damaged[random.nextInt(i % 2 == 0 ? 32 : 4096)] = (byte) random.nextInt();
+      VmdkFuzzTest.tryToReadEsxi(damaged);
+    }
+    assertThatThrownBy(() -> open("vm-000001-delta.vmdk")).hasMessageContaining("only the changes");
+    assertThat(FuzzedImage.tryToRead(deltaExtent, "vmdk")).isEmpty();
+  }
+
+  /** QEMU's monolithic image of 256 sectors, with another descriptor. */
+  private void embed(String name, String descriptor) throws IOException {
+    Path file = directory.resolve(name);
+    Qemu.img("create", "-q", "-f", "vmdk", file.toString(), "128K");
+    byte[] bytes = Files.readAllBytes(file);
+    byte[] text = ("parentCID=ffffffff\n" + descriptor + "\0").getBytes(StandardCharsets.US_ASCII);
+    System.arraycopy(text, 0, bytes, 512, text.length);
+    Files.write(file, bytes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ddb.uuid.parent=\"11111111-1111-4111-8111-111111111111\", VBoxManage clonemedium",
+    "parentFileNameHint=\"gone.vmdk\", gone.vmdk"
+  })
+  void anyMarkOfAParentMakesADifferencingDisk(String mark, String message) throws IOException {
+    embed("a.vmdk", "RW 256 SPARSE \"a.vmdk\"\n" + mark);
+    assertThatThrownBy(() -> open("a.vmdk")).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"129, 129", "256, 256", "128, 256", "257, 256"})
+  void theDescriptorHasTheSizeThatVirtualBoxRoundsUp(int stated, int sectors) throws IOException {
+    String parent = "ddb.uuid.parent=\"00000000-0000-0000-0000-000000000000\"";
+    embed("a.vmdk", "RW " + stated + " SPARSE \"a.vmdk\"\n" + parent);
+    try (DiskImage image = open("a.vmdk")) {
+      assertThat(image.disk().size()).isEqualTo(sectors * 512L);
+    }
+    descriptor("split.vmdk", "RW 129 SPARSE \"a.vmdk\"", "RW 1 ZERO");
+    try (DiskImage image = open("split.vmdk")) {
+      assertThat(image.disk().size()).isEqualTo(130 * 512L);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Shift_JIS, windows-31j, \u2460\uFF0D",
+    "windows-949-2000, x-windows-949, \uB620",
+    "Big5, x-windows-950, \u7881",
+    "GBK, x-mswin-936, \u20AC"
+  })
+  void readsTheCodePagesOfWindowsUnderTheirIcuNames(String declared, String codePage, String name)
+      throws IOException {
+    String text = "encoding=\"" + declared + "\"\nRW 1 VMFS \"" + name + "\"\n";
+    assertThat(VmdkDescriptor.parse("a.vmdk", text.getBytes(Charset.forName(codePage))).fileNames())
+        .containsExactly(name);
   }
 
   @Test
