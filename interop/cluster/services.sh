@@ -76,9 +76,10 @@ is_replicating() { [ "$(postgres psql -Atc 'select sync_state from pg_stat_repli
 
 # The standby inherits the primary's settings, as it does when an administrator creates it in this way.
 create_standby() {
-  postgres psql -q -c "alter system set synchronous_standby_names = '*'" -c 'select pg_reload_conf()' >/dev/null
+  postgres psql -q -c "alter system set synchronous_standby_names = 'db2'" -c 'select pg_reload_conf()' >/dev/null
   install -d -o postgres "$standby"
   postgres pg_basebackup --pgdata "$standby/data" --write-recovery-conf --checkpoint fast --no-sync
+  echo "cluster_name = 'db2'" >>"$standby/data/postgresql.auto.conf"
   start_postgres "$standby" $standby_address
   eventually is_replicating
 }

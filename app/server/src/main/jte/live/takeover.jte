@@ -9,8 +9,15 @@
 @template.layout(frame = frame, content = @`
 @template.live.facts(live = live)
 @if(live.offersTakeOver())
+@if(live.image().journalBytes() != null)
+<p>The live image will resume from its journal on ${Shown.name(here)}, the host of this server. Host ${host} keeps its copy as a renamed live image.</p>
+@if(live.image().isJournalInDoubt())
+<p class="problem">The database has restarted or failed over since host ${host} confirmed the journal, which may therefore be incomplete. Keep the copy on that host.</p>
+@endif
+@else
 <p>The live image will restart from ${live.baseName()} on ${Shown.name(here)}, the host of this server.</p>
 <p class="problem">The VM will lose everything it has written since that version. Those writes remain on host ${host} as a renamed live image, and can be committed there.</p>
+@endif
 @if(!live.image().gone())
 <p>Host ${host} is online. To avoid losing data, run <kbd>intarsia commit ${live.name()} NEW_IMAGE</kbd> there first.</p>
 @endif

@@ -11,6 +11,7 @@ import io.intarsia.cluster.database.HostLeases;
 import io.intarsia.cluster.database.JournalRows;
 import io.intarsia.cluster.database.LogRows;
 import io.intarsia.cluster.database.NodeRows;
+import io.intarsia.cluster.database.StandbySetting;
 import io.intarsia.cluster.database.Values;
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.cluster.peer.net.PeerCalls;
@@ -272,6 +273,11 @@ public final class ClusterLocation implements StoreBackend, AutoCloseable {
   @Override
   public void probeWrite() throws IOException {
     bucket.probeWrite();
+  }
+
+  @Override
+  public @Nullable String replicationProblem() throws IOException {
+    return StandbySetting.problem(database);
   }
 
   @Override

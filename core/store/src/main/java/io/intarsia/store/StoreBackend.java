@@ -49,6 +49,11 @@ public non-sealed interface StoreBackend extends StoreLocation {
   /** Checks within seconds that a cluster's bucket can be read, bypassing all caches. */
   default void probe() throws IOException {}
 
+  /** Why a failover of a cluster's database could lose flushed writes, or null. */
+  default @Nullable String replicationProblem() throws IOException {
+    return null;
+  }
+
   /** Checks within seconds that a cluster's bucket takes new objects. */
   default void probeWrite() throws IOException {}
 

@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  *     {@code pending} while an older node delays the journal
  * @param journalBytes null if it has no journal that a takeover could replay
  * @param flushWaitSeconds the longest wait of a flush in the last five minutes
+ * @param isJournalInDoubt whether the database has restarted or failed over since the host last
+ *     confirmed the journal
  */
-public record LiveDurability(String kind, @Nullable Long journalBytes, long flushWaitSeconds) {
+public record LiveDurability(
+    String kind, @Nullable Long journalBytes, long flushWaitSeconds, boolean isJournalInDoubt) {
   /** Asks once for all their heads. The result has those that are in a cluster, by id. */
   static Map<Long, LiveDurability> of(LiveRecords records, List<LiveRecord> images)
       throws IOException {
@@ -39,14 +42,15 @@ public record LiveDurability(String kind, @Nullable Long journalBytes, long flus
       Journals.Head head = heads.get(live.id());
       long waitSeconds = head == null ? 0 : head.flushWait().toSeconds();
       if (live.home() == null || live.home().isLocal()) {
-        found.put(live.id(), new LiveDurability("local", null, 0));
+        found.put(live.id(), new LiveDurability("local", null, 0, false));
       } else if (head != null && head.isComplete()) {
-        found.put(live.id(), new LiveDurability("cluster", head.bytes(), waitSeconds));
+        found.put(
+            live.id(), new LiveDurability("cluster", head.bytes(), waitSeconds, head.isInDoubt()));
       } else {
         if (unbegun == null) {
           unbegun = journals.areSupported() ? "cluster" : "pending";
         }
-        found.put(live.id(), new LiveDurability(unbegun, null, waitSeconds));
+        found.put(live.id(), new LiveDurability(unbegun, null, waitSeconds, false));
       }
     }
     return found;

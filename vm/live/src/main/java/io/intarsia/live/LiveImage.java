@@ -95,6 +95,11 @@ public record LiveImage(
     return durability == null ? null : durability.journalBytes();
   }
 
+  /** See {@link LiveDurability#isJournalInDoubt}. */
+  public boolean isJournalInDoubt() {
+    return durability != null && durability.isJournalInDoubt();
+  }
+
   /** See {@link LiveWrites#orphaned}. */
   public boolean isOrphaned() {
     return writes != null && writes.orphaned();

@@ -53,7 +53,13 @@ record StoreCheck(Intarsia program) {
       return Finding.failed(
           String.valueOf(e.getMessage()), "check the S3 service, and [s3] in " + named);
     }
-    return Finding.ok("the cluster in " + named + " answers (" + kind + ")");
+    String found = "the cluster in " + named + " answers (" + kind + ")";
+    String problem = location.replicationProblem();
+    return problem == null
+        ? Finding.ok(found)
+        : Finding.warning(
+            found + ", but " + problem,
+            "set synchronous_standby_names to the standby's application_name");
   }
 
   private Finding missing(Path named) throws IOException {

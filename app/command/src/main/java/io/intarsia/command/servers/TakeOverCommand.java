@@ -65,14 +65,16 @@ public final class TakeOverCommand extends LibraryCommand {
       List<LiveImage> after = images.list();
       LiveImage taken = images.find(live.get());
       boolean isReplayed = mayLeaveWrites && isReplayed(old, before, after);
-      reportMoves(old, mayLeaveWrites, before, after);
+      boolean isInDoubt = mayLeaveWrites && isAnyJournalInDoubt(old, before);
+      reportMoves(old, mayLeaveWrites, isInDoubt, before, after);
       Instant state = mayLeaveWrites ? stateTime(library, taken) : null;
       print(
           taken,
           Objects.equals(old.host(), taken.host()),
           isReplayed,
+          isInDoubt,
           state == null ? null : NewerBackup.age(state),
-          mayLeaveWrites && !isReplayed && old.mayHaveWrites()
+          mayLeaveWrites && (!isReplayed || isInDoubt) && old.mayHaveWrites()
               ? nameBackup(library, taken, state)
               : null);
     }
@@ -85,9 +87,20 @@ public final class TakeOverCommand extends LibraryCommand {
     return old.journalBytes() != null && kept != null && kept.journalBytes() == null;
   }
 
+  /** A VM's disks are consistent only together, so a doubt about one holds for all. */
+  private static boolean isAnyJournalInDoubt(LiveImage old, List<LiveImage> before) {
+    return old.isJournalInDoubt()
+        || before.stream()
+            .anyMatch(disk -> old.otherDisks().contains(disk.name()) && disk.isJournalInDoubt());
+  }
+
   /** Names the disks that have come along, and says what each has left on the other host. */
   private void reportMoves(
-      LiveImage old, boolean mayLeaveWrites, List<LiveImage> before, List<LiveImage> after) {
+      LiveImage old,
+      boolean mayLeaveWrites,
+      boolean isInDoubt,
+      List<LiveImage> before,
+      List<LiveImage> after) {
     for (LiveImage disk : before) {
       boolean isOther = old.otherDisks().contains(disk.name());
       if (isOther) {
@@ -97,7 +110,14 @@ public final class TakeOverCommand extends LibraryCommand {
         continue;
       }
       LiveImage kept = LeftBehind.find(disk, before, after);
-      if (kept != null && mayLeaveWrites && isReplayed(disk, before, after)) {
+      boolean isReplayed = mayLeaveWrites && isReplayed(disk, before, after);
+      if (kept != null && isReplayed && isInDoubt) {
+        program.note(
+            ("the database has restarted or failed over since host %s confirmed the journal of"
+                    + " '%s', which may therefore be incomplete; keep '%s' on that host, which may"
+                    + " have the only copy of the last writes")
+                .formatted(kept.host(), disk.name(), kept.name()));
+      } else if (kept != null && isReplayed) {
         program.hint(
             "'%s' on host %s has no other flushed writes; you can discard it"
                 .formatted(kept.name(), kept.host()));
@@ -140,6 +160,7 @@ public final class TakeOverCommand extends LibraryCommand {
       LiveImage taken,
       boolean wasHere,
       boolean isReplayed,
+      boolean isInDoubt,
       @Nullable Duration age,
       @Nullable NewerBackup backup)
       throws IOException {
@@ -147,19 +168,25 @@ public final class TakeOverCommand extends LibraryCommand {
     String resumed =
         (state == null ? "" : ", resuming from " + state)
             + (age == null ? "" : ", which is " + Durations.age(age) + " old");
+    String replayed =
+        isInDoubt ? ", from a journal that may be incomplete" : ", with its flushed writes";
     printReport(
-        () -> new TakeoverJson(LiveJson.of(taken), age, backup == null ? null : backup.json()),
+        () ->
+            new TakeoverJson(
+                LiveJson.of(taken), age, backup == null ? null : backup.json(), isInDoubt),
         text ->
             text.line(
                 taken.name()
                     + (wasHere ? ": ready on this host" : ": moved to this host")
-                    + (isReplayed ? ", with its flushed writes" : resumed)));
+                    + (isReplayed ? replayed : resumed)));
   }
 
   /// @param stateAgeSeconds the age of the last flush, commit or version that it resumes from; null
   ///   if that is unknown, or a running host has handed over all writes
+  /// @param journalInDoubt whether the journal [may be incomplete](nodes.md#durability)
   private record TakeoverJson(
       LiveJson liveKeys,
       @Nullable Duration stateAgeSeconds,
-      @Nullable NewerBackupJson newerBackup) {}
+      @Nullable NewerBackupJson newerBackup,
+      boolean journalInDoubt) {}
 }

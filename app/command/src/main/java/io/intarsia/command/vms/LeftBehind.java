@@ -28,6 +28,10 @@ public final class LeftBehind {
     if (kept != null && old.mayHaveWrites()) {
       program.note(
           "%s as the live image '%s'; commit or discard it there".formatted(writes(old), kept));
+    } else if (kept != null && old.gone()) {
+      program.hint(
+          "host %s last reported no uncommitted writes; check '%s' there before you discard it"
+              .formatted(old.host(), kept));
     } else if (kept != null) {
       program.hint(
           "host %s reported no uncommitted writes; you can discard '%s' there"

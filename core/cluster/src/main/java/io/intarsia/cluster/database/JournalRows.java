@@ -28,7 +28,8 @@ public final class JournalRows implements AutoCloseable {
   private static final String HEAD =
       """
       live, writer, timeline, first_entry, end_entry, next_entry, disk_bytes, bytes, fenced,
-      extract(epoch from now() - at)::bigint, case when %s then waited else 0 end
+      extract(epoch from now() - at)::bigint, case when %s then waited else 0 end,
+      timeline not in (select l.timeline from intarsia_log l where run = intarsia_current_run())
       """
           .formatted(WAIT_IS_RECENT);
 
@@ -41,6 +42,13 @@ public final class JournalRows implements AutoCloseable {
       returning %s
       """
           .formatted(HEAD);
+
+  /**
+   * The warning that {@link #requireReplicated} needs must be sent, whatever the server's setting.
+   */
+  private static final String APPEND =
+      "select intarsia_append(?, ?, ?, ?, ?, ?, ?, ?, ?), set_config('client_min_messages',"
+          + " 'warning', true)";
 
   private static final String FENCE =
       """
@@ -96,6 +104,7 @@ public final class JournalRows implements AutoCloseable {
         row.getLong(1),
         row.getLong(2),
         row.getLong(3),
+        row.getBoolean(12),
         row.getLong(4),
         row.getLong(5),
         row.getLong(6),
@@ -155,8 +164,7 @@ public final class JournalRows implements AutoCloseable {
     };
     return appends()
         .read(connection -> {
-          try (PreparedStatement call =
-              connection.prepareStatement("select intarsia_append(?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
+          try (PreparedStatement call = connection.prepareStatement(APPEND)) {
             Statements.bind(call, parameters);
             try (ResultSet row = call.executeQuery()) {
               requireReplicated(call.getWarnings());
@@ -195,8 +203,8 @@ public final class JournalRows implements AutoCloseable {
   /** The next few entries to replay, from a number on. */
   public List<Entry> entries(Head head, int firstLayer, long from) throws IOException {
     return database.query(
-        "select number, layer, size, bytes, object from intarsia_journal_entry"
-            + " where live = ? and number >= ? and number < ? and layer >= ? order by number limit ?",
+        "select number, layer, size, bytes, object from intarsia_journal_entry where live = ? and"
+            + " number >= ? and number < ? and layer >= ? order by number limit ?",
         row ->
             new Entry(
                 row.getLong(1), row.getInt(2), row.getInt(3), row.getBytes(4), row.getString(5)),
@@ -239,7 +247,8 @@ public final class JournalRows implements AutoCloseable {
     database
         .unchecked()
         .update(
-            "update intarsia_journal set waited = ?, waited_at = now() where live = ? and (waited <= ? or not "
+            "update intarsia_journal set waited = ?, waited_at = now() where live = ? and (waited"
+                + " <= ? or not "
                 + WAIT_IS_RECENT
                 + ")",
             wait.toSeconds(),

@@ -16,6 +16,8 @@ public interface Journals {
    *
    * @param writer the token of the only process that may append
    * @param timeline that of the database when the journal was last claimed
+   * @param isInDoubt whether the database has restarted or failed over since, and so may have lost
+   *     entries
    * @param first the first entry to replay; 0 if the journal has never been complete
    * @param end the entry after the last one to replay
    * @param next the number of the next entry
@@ -27,6 +29,7 @@ public interface Journals {
       long live,
       long writer,
       long timeline,
+      boolean isInDoubt,
       long first,
       long end,
       long next,

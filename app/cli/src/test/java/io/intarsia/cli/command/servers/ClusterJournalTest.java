@@ -351,6 +351,41 @@ class ClusterJournalTest {
   }
 
   @Test
+  void aTakeoverVouchesOnlyForAJournalThatHasSeenNoFailover() throws IOException {
+    init(false);
+    LiveImages host = host("owner");
+    flushed(create(host, "early"), 0, 4096);
+    flushed(create(host, "late"), 0, 4096);
+    assertThat(run("takeover early").err()).contains("you can discard");
+
+    sql("update intarsia_log set run = 'of the failed primary'");
+    Run late = run("takeover late");
+    assertThat(late.text()).contains("may be incomplete");
+    assertThat(late.err()).contains("keep 'late-").doesNotContain("discard");
+  }
+
+  /** PostgreSQL reports a canceled wait for the standby with a warning during the commit. */
+  @Test
+  void anAppendIsRepeatedAfterAWarningThatTheServerWouldNotSend() throws IOException {
+    init(false);
+    sql(
+        """
+        create sequence commits;
+        create function cancel() returns trigger language plpgsql as $$ begin
+          if nextval('commits') = 1 then raise warning 'canceled'; end if; return null; end $$;
+        create constraint trigger cancel after update on intarsia_journal initially deferred
+          for each row when (new.next_entry > 1) execute function cancel();
+        do $$ begin
+          execute format('alter database %I set client_min_messages = error', current_database());
+        end $$
+        """);
+    flushed(create(host("owner"), "vm"), 0, 4096);
+    assertThat(
+            sql("select last_value - (select count(*) from intarsia_journal_entry) from commits"))
+        .isEqualTo("1");
+  }
+
+  @Test
   void localDurabilityWritesNoJournalEvenAfterATakeover() throws IOException {
     init(false);
     Files.write(home.resolve("disk.raw"), new byte[LARGE_BYTES]);
