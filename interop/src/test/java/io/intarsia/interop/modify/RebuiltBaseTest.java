@@ -130,6 +130,16 @@ class RebuiltBaseTest {
   }
 
   @Test
+  void takesAHandwrittenMenuWhoseTitleNamesARemovedKernel() {
+    String base =
+        "debian %1$s quiet; ln -sf boot/vmlinuz-%1$s vmlinuz;"
+            + " put boot/grub/grub.cfg \"menuentry 'Linux 6.1' { linux %2$s }\"; finish";
+    derive(PackageSystems.DPKG, base.formatted("6.1", "/boot/vmlinuz-6.1"), "true");
+    rebaseOnto(base.formatted("6.2", "/vmlinuz"));
+    assertThat(text("/boot/grub/grub.cfg")).contains("linux /vmlinuz ");
+  }
+
+  @Test
   void aNewSyslinuxIsAGapButAnotherBuildOfItIsNot() {
     String base =
         "debian 6.1 quiet; put boot/extlinux/ldlinux.sys $n; put boot/extlinux/ldlinux.c32 ";

@@ -171,13 +171,19 @@ public final class BootUpdate {
     String path = change.path();
     DirectoryEntry their = trees.theirFiles().stored(path);
     byte[] target = their == null ? null : their.target();
-    String content = target == null ? "" : SystemFiles.text(target);
-    if (SettingsMerge.hasKernelArguments(path)) {
-      content = change instanceof Change.Write write ? write.text() : trees.theirFiles().read(path);
+    Kernels kernels = generated.kernels();
+    List<String> named = new ArrayList<>(List.of(kernels.in(path)));
+    if (target != null) {
+      named.add(kernels.in(SystemFiles.text(target)));
     }
-    return Stream.concat(Stream.of(path), content.lines())
-        .map(generated.kernels()::in)
-        .allMatch(release -> release.isEmpty() || installed.contains(release));
+    if (SettingsMerge.hasKernelArguments(path)) {
+      String text =
+          change instanceof Change.Write write ? write.text() : trees.theirFiles().read(path);
+      // The base boots without a kernel that it lacks, so that is only left in a title or fallback.
+      Set<String> ofBase = kernels.installed(trees.theirFiles());
+      Stream.of(text.split("\\s+")).map(kernels::in).filter(ofBase::contains).forEach(named::add);
+    }
+    return named.stream().allMatch(release -> release.isEmpty() || installed.contains(release));
   }
 
   private boolean takesFromBase(String path) throws IOException {

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase.boot;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.maintain.agent.ImageFiles;
 import io.intarsia.maintain.rebase.files.SystemFiles;
 import java.io.IOException;
@@ -60,6 +61,15 @@ public record Kernels(List<String> releases) {
 
   /** The releases whose kernel is in an opened system. */
   Set<String> installed(ImageFiles root) throws IOException {
+    return installed(root::isFile);
+  }
+
+  /** The releases whose kernel is in a stored system. */
+  Set<String> installed(SystemFiles side) throws IOException {
+    return installed(path -> side.find(path) != null);
+  }
+
+  private Set<String> installed(IoFunction<String, Boolean> exists) throws IOException {
     Set<String> installed = new TreeSet<>();
     for (String release : releases) {
       List<String> signs = new ArrayList<>(List.of("/boot/vmlinuz-" + release));
@@ -68,7 +78,7 @@ public record Kernels(List<String> releases) {
         signs.add(directory + "/" + release + "/vmlinuz");
       }
       for (String sign : signs) {
-        if (root.isFile(sign)) {
+        if (exists.apply(sign)) {
           installed.add(release);
         }
       }
