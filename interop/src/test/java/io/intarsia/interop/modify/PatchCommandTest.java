@@ -216,10 +216,10 @@ class PatchCommandTest {
         mirror.disk("app", "", "agent_1 plugin1_1 plugin2_1 plugin3_1 plugin4_1"),
         "app");
     assertThat(patch(1, "app --no-boot", "rejected").at("/0/reason").asString())
-        .isEqualTo(
+        .startsWith(
             "the update of agent failed: no licence; to leave it out, run 'intarsia edit app"
-                + " --test-boot --chroot -- apt-mark hold agent'; for the log, run 'intarsia show"
-                + " app --attempt latest'");
+                + " --test-boot --chroot -- apt-mark hold agent'; an outage may be the cause")
+        .endsWith("; for the log, run 'intarsia show app --attempt latest'");
     assertThat(cli.good("show", "app", "--attempt", "latest"))
         .asString()
         .contains("Unpacking plugin1", "no licence");
@@ -233,6 +233,23 @@ class PatchCommandTest {
         .isEqualTo(
             "the update of big failed: the image's file system / is full; make room with 'intarsia"
                 + " edit web --grow +1G'; for the log, run 'intarsia show web --attempt latest'");
+  }
+
+  @Test
+  void anotherValueOfAVariableOrBindIsANewAttempt() throws IOException {
+    String script = "printf '#!/bin/sh\\ntest $A$(cat /run/b) = YY' >DEBIAN/postinst";
+    mirror.publish("app", "1");
+    mirror.publishWith(script + "; chmod +x DEBIAN/postinst", "app", "2");
+    cli.good("checkin", mirror.disk("app", "", "app_1"), "app");
+    Path bound = Files.writeString(store.resolveSibling("bound"), "N");
+    String options = "app --no-boot --bind " + bound + ":/run/b --env A=";
+    String repeat = "an earlier run";
+    patch(1, options + "N", "rejected");
+    assertThat(patch(1, options + "N", "rejected").at("/0/reason").asString()).contains(repeat);
+    assertThat(patch(1, options + "Y", "rejected").at("/0/reason").asString())
+        .doesNotContain(repeat);
+    Files.writeString(bound, "Y");
+    patch(0, options + "Y", "released");
   }
 
   @Test

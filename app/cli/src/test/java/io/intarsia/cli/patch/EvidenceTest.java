@@ -38,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,8 @@ class EvidenceTest {
             true,
             ImageOptions.NONE.overriddenBy(List.of(test)),
             AcceptedGaps.NONE);
-    return new PatchRun(through, new Family(through), world, options, _ -> {})
+    return new PatchRun(
+            through, new Family(through), world, options, InstantSource.system(), _ -> {})
         .run(List.of(BASE), 1)
         .getFirst();
   }
@@ -179,7 +181,9 @@ class EvidenceTest {
       reason = Objects.requireNonNull(patch().reason());
     }
     assertThat(files("service/evidence")).hasSize(5);
-    assertThat(patch().reason()).as("when the rejection is remembered").isEqualTo(reason);
+    assertThat(patch().reason())
+        .as("when the rejection is remembered")
+        .isEqualTo("an earlier run has rejected this update: " + reason);
     Matcher command = Pattern.compile("for the log, run 'intarsia (.*)'").matcher(reason);
     assertThat(command.find()).as(reason).isTrue();
     assertThat(run(command.group(1))).contains("Setting up [base 8]", " remaining (");

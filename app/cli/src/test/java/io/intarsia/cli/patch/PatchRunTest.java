@@ -36,6 +36,7 @@ import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.status.ImageOptions;
 import io.intarsia.maintain.patch.Family;
+import io.intarsia.maintain.patch.PatchOperations;
 import io.intarsia.maintain.patch.PatchOptions;
 import io.intarsia.maintain.patch.PatchOutcome;
 import io.intarsia.maintain.patch.PatchRun;
@@ -46,6 +47,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -83,6 +85,8 @@ class PatchRunTest {
 
   private final Set<ImageReference> rejected = new HashSet<>();
   private final Set<Result> seen = EnumSet.noneOf(Result.class);
+  private Duration ahead = Duration.ZERO;
+  private String reason = "";
 
   /** Passes through every handler, as the death of the process would. */
   private static final class Killed extends Error {
@@ -136,10 +140,17 @@ class PatchRunTest {
   /** Returns the results in the order of the names. */
   private String patch(PatchOptions options, List<String> images) throws IOException {
     List<PatchOutcome> outcomes =
-        new PatchRun(library, new Family(library), world, options, _ -> {})
+        new PatchRun(
+                library,
+                new Family(library),
+                world,
+                options,
+                InstantSource.offset(InstantSource.system(), ahead),
+                _ -> {})
             .run(images.reversed(), 1);
     for (PatchOutcome outcome : outcomes) {
       seen.add(outcome.result());
+      reason = String.valueOf(outcome.reason());
       assertThat(String.valueOf(outcome.reason())).doesNotContain("java.");
       if (outcome.after().state() == ReleaseState.REJECTED) {
         assertThat(outcome.reason()).doesNotContain("timeout");
@@ -213,6 +224,8 @@ class PatchRunTest {
       publish(BASE);
     }
     assertThat(patch(with(check, "false"), base)).isEqualTo("rejected");
+    ahead = Duration.ofDays(2);
+    world.settings = Map.of(PatchOperations.Setting.ENV, "other");
     assertThat(patch(DEFAULTS, base)).isEqualTo("rejected");
     assertThat(patch(with(Kind.NO_BOOT, PatchOption.YES), base)).isEqualTo("rejected");
     save(BASE, check, "true");
@@ -379,7 +392,9 @@ class PatchRunTest {
   void aStaleFeedIsReportedAndHoldsBackOnlyAGatedUpdateUntilItIsRenewed() throws IOException {
     world.feedProblems = List.of("the feed is stale");
     publish("db");
-    PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
+    PatchRun run =
+        new PatchRun(
+            library, new Family(library), world, DEFAULTS, InstantSource.system(), _ -> {});
     PatchOutcome outcome = run.run(List.of("db"), 1).getFirst();
     assertThat(outcome.result()).isEqualTo(Result.RELEASED);
     assertThat(outcome.gaps()).map(Gap::kind).containsExactly(GapKind.FEED);
@@ -483,6 +498,41 @@ class PatchRunTest {
     assertThat(results("db")).containsExactly(Result.RELEASED, Result.FAILED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"db 2, db", "stamp, db", "stamp, base"})
+  void aFailedProgramIsTriedAgainOnALaterNight(String failing, String updated) throws IOException {
+    List<String> db = List.of("db");
+    publish(updated);
+    patch(DEFAULTS, List.of(BASE));
+    save("db", Kind.RUN, "stamp");
+    world.uninstallable.add(failing);
+    assertThat(patch(DEFAULTS, db)).isEqualTo("rejected");
+    assertThat(reason).contains("tried again after 2").doesNotContain("earlier run");
+
+    world.uninstallable.clear();
+    assertThat(patch(DEFAULTS, db)).isEqualTo("rejected");
+    assertThat(reason).contains("an earlier run", "tried again after 2");
+    assertThat(results("db")).containsExactly(Result.REJECTED);
+
+    ahead = Duration.ofHours(23);
+    assertThat(patch(DEFAULTS, db)).isEqualTo("released");
+    assertThat(world.read(defaultOf("db"))).containsEntry(updated, 2).containsEntry("stamp", 1);
+  }
+
+  @Test
+  void aFailedBootIsTriedAgainWithAnotherSettingButNotOnALaterNight() throws IOException {
+    List<String> db = List.of("db");
+    world.broken.add(publish("db"));
+    world.settings = Map.of(PatchOperations.Setting.TIMEOUT, "short");
+    assertThat(patch(DEFAULTS, db)).isEqualTo("rejected");
+    world.broken.clear();
+    ahead = Duration.ofDays(30);
+    assertThat(patch(DEFAULTS, db)).isEqualTo("rejected");
+    assertThat(reason).contains("an earlier run", "when the update changes");
+    world.settings = Map.of(PatchOperations.Setting.TIMEOUT, "long");
+    assertThat(patch(DEFAULTS, db)).isEqualTo("released");
+  }
+
   @Test
   void anIncompleteImageSaysWhatIsLeftAndBlocksNothing() throws IOException {
     publish(BASE);
@@ -516,7 +566,9 @@ class PatchRunTest {
             Gap.of(GapKind.KEPT_BACK, "db", null, "db", "it was downgraded"));
     publish(BASE);
     publish("db");
-    PatchRun run = new PatchRun(library, new Family(library), world, DEFAULTS, _ -> {});
+    PatchRun run =
+        new PatchRun(
+            library, new Family(library), world, DEFAULTS, InstantSource.system(), _ -> {});
 
     PatchOutcome db = run.run(List.of(BASE, "db"), 1).getLast();
 

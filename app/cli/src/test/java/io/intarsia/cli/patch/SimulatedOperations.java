@@ -69,7 +69,7 @@ final class SimulatedOperations implements PatchOperations {
   /** Packages whose service fails. */
   final Set<String> failing = new HashSet<>();
 
-  /** Packages whose installation fails. */
+  /** Packages whose installation fails, and commands that fail. */
   final Set<String> uninstallable = new HashSet<>();
 
   /** The names of packages whose update a dependency prevents. */
@@ -87,6 +87,7 @@ final class SimulatedOperations implements PatchOperations {
   final List<ImageReference> booted = new ArrayList<>();
   List<String> feedProblems = List.of();
   List<Gap> rebaseGaps = List.of();
+  Map<Setting, String> settings = Map.of();
   String chatter = "";
   int upstream = 1;
   int installations;
@@ -176,6 +177,11 @@ final class SimulatedOperations implements PatchOperations {
       download(true);
       meanwhile.accept(image);
     }
+  }
+
+  @Override
+  public Map<Setting, String> settings(ImageReference version) {
+    return settings;
   }
 
   @Override
@@ -272,7 +278,7 @@ final class SimulatedOperations implements PatchOperations {
       ImageReference version, String command, VersionTrust trust, PatchStep step, ProgramLog log)
       throws IOException {
     commands++;
-    if (command.equals("false")) {
+    if (command.equals("false") || uninstallable.contains(command)) {
       throw new BadChangeException("the command failed");
     }
     Map<String, Integer> packages = read(version);

@@ -16,6 +16,7 @@ import io.intarsia.maintain.agent.ProgramLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,25 +26,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The attempt that this run makes for one image. It collects the inputs as they become known. */
 final class Attempt {
-  /** How far back a rejection that left no version is remembered. */
-  private static final int REMEMBERED = 10;
-
-  /** How far back to look for a candidate. Each run that finds it records it again. */
-  private static final int SEARCHED_FOR_CANDIDATE = 100;
-
-  private static final String RETRY = "; to try it with the present options, add --retry";
+  /** How far back to look for a rejection or a candidate. */
+  private static final int SEARCHED = 100;
 
   private final LibraryServices library;
   private final ReleaseService releases;
   private final Evidence evidence = new Evidence();
   private final ImageReference from;
+  private final Instant start;
   private final List<Omission> omissions = new ArrayList<>();
   private PatchInputs inputs =
       new PatchInputs(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), "", "", "");
   private @Nullable VersionSummary tested;
+  private String plan = "";
   private boolean hasBegun;
+  private boolean isRepeat;
 
-  Attempt(LibraryServices library, ImageReference from) {
+  Attempt(LibraryServices library, ImageReference from, Instant start) {
+    this.start = start;
     this.library = library;
     this.releases = library.releases();
     this.from = from;
@@ -68,12 +68,14 @@ final class Attempt {
 
   /** Sets the new base or download, or null for none. */
   void follow(@Nullable VersionSummary source) {
+    plan = "";
     inputs =
         new PatchInputs(inputs.attempt(), source == null ? "" : source.id(), "", inputs.options());
   }
 
   void plan(List<String> changes) {
-    setChanges(changes.isEmpty() ? "" : digest(String.join("\n", changes)));
+    plan = changes.isEmpty() ? "" : digest(String.join("\n", changes));
+    setChanges(plan);
   }
 
   void use(OptionsDigest options) {
@@ -85,8 +87,17 @@ final class Attempt {
     setChanges(changesWithCommand());
   }
 
+  /** Distinguishes a failure of {@code --run} from a rejection of its result. */
+  void failCommand() {
+    setChanges(changesWithFailedCommand());
+  }
+
   private String changesWithCommand() {
-    return digest(inputs.changes() + "\0ran");
+    return digest(plan + "\0ran");
+  }
+
+  private String changesWithFailedCommand() {
+    return digest(plan + "\0failed");
   }
 
   /**
@@ -94,7 +105,8 @@ final class Attempt {
    */
   boolean isBoundBy(PatchInputs earlier) {
     return earlier.source().equals(inputs.source())
-        && List.of(inputs.changes(), changesWithCommand()).contains(earlier.changes())
+        && List.of(inputs.changes(), changesWithCommand(), changesWithFailedCommand())
+            .contains(earlier.changes())
         && upholds(earlier);
   }
 
@@ -118,12 +130,36 @@ final class Attempt {
     return new OptionsDigest(inputs.options()).upholds(new OptionsDigest(earlier.options()));
   }
 
-  /** An earlier rejection, with advice if the user may have expected other options to end it. */
-  Verdict repeat(Verdict rejection, @Nullable PatchInputs earlier) {
-    String reason = Objects.requireNonNull(rejection.reason());
-    return earlier == null || hasSameOptions(earlier, inputs) || reason.endsWith(RETRY)
-        ? rejection
-        : new Verdict(rejection.result(), rejection.version(), reason + RETRY);
+  /** Notes that the verdict is that of an earlier run. */
+  Verdict repeat(Verdict rejection) {
+    isRepeat = true;
+    return rejection;
+  }
+
+  /** Whether the pause has ended after a rejection that an outage may have caused. */
+  boolean isRetryDue() throws IOException {
+    return rejections().isRetryDue(start);
+  }
+
+  private Rejections rejections() throws IOException {
+    List<PatchAttempt> rejected =
+        releases.attempts(from.name(), SEARCHED).stream()
+            .filter(each -> each.result() == Result.REJECTED && each.from() == fromNumber())
+            .filter(each -> isBoundBy(each.inputs()))
+            .toList();
+    return new Rejections(rejected, !rejected.isEmpty() && mayBeOutage(rejected.getFirst()));
+  }
+
+  /**
+   * Only the package manager and {@code --run} have a network. The former runs before any check, so
+   * repeating it drops none.
+   */
+  private boolean mayBeOutage(PatchAttempt rejected) {
+    PatchInputs earlier = rejected.inputs();
+    if (earlier.changes().equals(changesWithFailedCommand())) {
+      return new OptionsDigest(inputs.options()).hasValuesOf(new OptionsDigest(earlier.options()));
+    }
+    return rejected.to() == null && !plan.isEmpty() && earlier.changes().equals(plan);
   }
 
   private void setChanges(String digest) {
@@ -161,19 +197,19 @@ final class Attempt {
    * repositories, so it is repeated.
    */
   Optional<Verdict> rejection() throws IOException {
-    return releases.attempts(from.name(), REMEMBERED).stream()
+    return releases.attempts(from.name(), SEARCHED).stream()
         .filter(each -> each.from() == fromNumber() && isBoundBy(each.inputs()))
         .filter(each -> !each.inputs().changes().isEmpty())
         .filter(each -> !each.id().equals(inputs.attempt()))
         .findFirst()
         .filter(each -> each.result() == Result.REJECTED && each.to() == null)
-        .map(each -> repeat(Verdict.without(Result.REJECTED, each.reason()), each.inputs()));
+        .map(each -> repeat(Verdict.without(Result.REJECTED, each.reason())));
   }
 
   /** The tested version that {@code --keep-default} has left for the user to release or remove. */
   Optional<VersionSummary> awaitingApproval() throws IOException {
     Optional<Integer> number =
-        releases.attempts(from.name(), SEARCHED_FOR_CANDIDATE).stream()
+        releases.attempts(from.name(), SEARCHED).stream()
             .filter(each -> each.from() == fromNumber() && each.to() != null)
             .filter(each -> each.result() == Result.CANDIDATE || each.result() == Result.REJECTED)
             .findFirst()
@@ -204,19 +240,31 @@ final class Attempt {
         EvidenceCodec.encode(evidence.collect(library, from, result)));
   }
 
-  /** Adds to the reason for a failure how to read its log. */
-  Verdict withLogAdvice(Verdict verdict) {
+  /** Adds to a rejection when the update is tried again, and to any failure how to read its log. */
+  Verdict withAdvice(Verdict verdict) throws IOException {
+    boolean isTriedEachRun = !isRepeat && verdict.version() == null && inputs.changes().isEmpty();
+    return withLogAdvice(
+        verdict.result() == Result.REJECTED && !isTriedEachRun
+            ? verdict.explained(verdict.reason() + "; " + rejections().outlook())
+            : verdict);
+  }
+
+  /** The reason for this run's report. An alert keeps its text, so that it is sent only once. */
+  @Nullable String reported(Verdict verdict) {
+    return isRepeat
+        ? "an earlier run has rejected this update: " + verdict.reason()
+        : verdict.reason();
+  }
+
+  private Verdict withLogAdvice(Verdict verdict) {
     VersionSummary to = verdict.version();
     boolean hasLog =
         verdict.result() == Result.REJECTED
             || (verdict.result() == Result.FAILED && hasEvidence(verdict));
     return hasLog && (to == null || to.removed() == null)
-        ? new Verdict(
-            verdict.result(),
-            to,
+        ? verdict.explained(
             "%s; for the log, run 'intarsia show %s --attempt latest'"
-                .formatted(verdict.reason(), to == null ? from.name() : to.reference()),
-            verdict.omissions())
+                .formatted(verdict.reason(), to == null ? from.name() : to.reference()))
         : verdict;
   }
 
@@ -230,10 +278,14 @@ final class Attempt {
 
   /**
    * Records the outcome with its evidence, unless nothing was made or booted, and nothing has
-   * changed since the last attempt. Returns whether it did.
+   * changed since the last attempt. A repeated rejection would pass for a retry, so it is left out
+   * too. Returns whether it did.
    */
   boolean finish(Verdict verdict) throws IOException {
     PatchAttempt outcome = entry(verdict);
+    if (isRepeat && !hasBegun && !rejections().attempts().isEmpty()) {
+      return false;
+    }
     if (!hasBegun
         && !evidence.hasBooted()
         && releases.attempts(from.name(), 1).stream().anyMatch(last -> isSame(last, outcome))) {

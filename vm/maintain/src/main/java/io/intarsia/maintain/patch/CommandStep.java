@@ -38,6 +38,7 @@ record CommandStep(Gate gate, Attempt attempt) {
       VersionTrust trust = gate.options().image().runTrust();
       made = gate.operations().run(updated, command, trust, step, attempt.log());
     } catch (BadChangeException e) {
+      attempt.failCommand();
       reject(steps.getFirst(), String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
       throw e;
     }

@@ -101,14 +101,18 @@ final class ImageUpdate {
             .filter(each -> each.removed() == null || each.status().conflicts() != null)
             .findFirst()
             .filter(_ -> !options.retries());
+    if (attempt.isRetryDue()) {
+      earlier = Optional.empty(); // --run has rejected it
+    }
     if (earlier.isEmpty() && options.isDryRun()) {
       return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
     }
     VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
     boolean mayBeSettled = options.run() != null && rebased.removed() == null;
-    return rebased.status().conflicts() == null || mayBeSettled
-        ? upgrade(rebased)
-        : Verdict.rejected(rebased);
+    if (rebased.status().conflicts() == null || mayBeSettled) {
+      return upgrade(rebased);
+    }
+    return earlier.isPresent() ? rejectedEarlier(rebased) : Verdict.rejected(rebased);
   }
 
   /** The latest download, if the default version is not built on it yet. */
@@ -298,7 +302,7 @@ final class ImageUpdate {
 
   /** The verdict of an earlier run that has rejected the same inputs. */
   private Optional<Verdict> rejection() throws IOException {
-    if (options.retries()) {
+    if (options.retries() || attempt.isRetryDue()) {
       return Optional.empty();
     }
     Optional<Verdict> ofVersion =
@@ -312,8 +316,7 @@ final class ImageUpdate {
   }
 
   private Verdict rejectedEarlier(VersionSummary version) {
-    PatchStep step = version.status().patchStep();
-    return attempt.repeat(Verdict.rejected(version), step == null ? null : step.inputs());
+    return attempt.repeat(Verdict.rejected(version));
   }
 
   private Verdict withoutUpgrade(VersionSummary version) throws IOException {

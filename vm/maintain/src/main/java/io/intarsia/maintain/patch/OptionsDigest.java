@@ -2,9 +2,11 @@ package io.intarsia.maintain.patch;
 
 import io.intarsia.catalog.PatchOption.Kind;
 import io.intarsia.library.status.ImageOptions;
+import io.intarsia.maintain.patch.PatchOperations.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +53,17 @@ record OptionsDigest(String text) {
     return new OptionsDigest(text.toString());
   }
 
+  /** Adds the {@link PatchOperations#settings}. None is a check, so none can be dropped. */
+  OptionsDigest with(Map<Setting, String> settings) {
+    StringBuilder all = new StringBuilder(text);
+    new TreeMap<>(settings)
+        .forEach((setting, value) ->
+            all.append(key(setting.name()))
+                .append(0)
+                .append(Attempt.digest(value), 0, VALUE_DIGITS));
+    return new OptionsDigest(all.toString());
+  }
+
   private static String key(String name) {
     return Attempt.digest(name).substring(0, NAME_DIGITS);
   }
@@ -65,9 +78,15 @@ record OptionsDigest(String text) {
    */
   boolean upholds(OptionsDigest earlier) {
     return !earlier.isKnown()
-        || Stream.of(Kind.values())
-            .allMatch(kind -> field(kind).value.equals(earlier.field(kind).value))
+        || hasValuesOf(earlier)
         || Stream.of(Kind.values()).anyMatch(kind -> drops(kind, field(kind), earlier.field(kind)));
+  }
+
+  /** Whether the values are the same, wherever they came from. */
+  boolean hasValuesOf(OptionsDigest other) {
+    return other.isKnown()
+        && Stream.<Enum<?>>concat(Stream.of(Kind.values()), Stream.of(Setting.values()))
+            .allMatch(option -> field(option).value.equals(other.field(option).value));
   }
 
   private static boolean drops(Kind kind, Field now, Field earlier) {
@@ -88,8 +107,8 @@ record OptionsDigest(String text) {
     return isPositional() || text.length() % FIELD_DIGITS == 0;
   }
 
-  private Field field(Kind kind) {
-    return fields().getOrDefault(key(kind.name()), DEFAULT);
+  private Field field(Enum<?> option) {
+    return fields().getOrDefault(key(option.name()), DEFAULT);
   }
 
   /** Those that differ from the default, by key. */

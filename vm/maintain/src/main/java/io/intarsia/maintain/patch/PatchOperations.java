@@ -13,6 +13,7 @@ import io.intarsia.maintain.system.BadChangeException;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -32,6 +33,22 @@ public interface PatchOperations {
 
   /** Stores the source of the {@link #lastDownload} again if it has changed. */
   void refresh(String image) throws IOException;
+
+  /** An option that cannot be saved, but may decide whether an update passes. Names are stored. */
+  enum Setting {
+    ENV,
+    BIND,
+    ALLOW_ADDRESS,
+    ALLOW_INCOMPLETE,
+    BACKEND,
+    TIMEOUT
+  }
+
+  /**
+   * Those that differ from their defaults for a version. Whoever can read the store can test
+   * guesses against these texts, so they must hide any secret.
+   */
+  Map<Setting, String> settings(ImageReference version) throws IOException;
 
   boolean isDownload(ImageReference version) throws IOException;
 

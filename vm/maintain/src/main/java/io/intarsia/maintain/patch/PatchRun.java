@@ -14,10 +14,12 @@ import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.maintain.patch.PatchOperations.Setting;
 import io.intarsia.maintain.scan.ScanSummary;
 import io.intarsia.maintain.scan.VersionScan;
 import io.intarsia.maintain.system.BadChangeException;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ public final class PatchRun {
   private final Family family;
   private final PatchOptions options;
   private final Consumer<String> notes;
+  private final InstantSource clock;
   private final Gate gate;
   private final Announcement announcement;
   private final Map<String, PatchOutcome> outcomes = new ConcurrentHashMap<>();
@@ -60,7 +63,9 @@ public final class PatchRun {
       Family family,
       PatchOperations operations,
       PatchOptions options,
+      InstantSource clock,
       Consumer<String> notes) {
+    this.clock = clock;
     this.library = library;
     this.family = family;
     this.options = options;
@@ -131,7 +136,7 @@ public final class PatchRun {
         return new PatchOutcome(
             from, null, result, preserved.get(image), List.of(), List.of(), null, null);
       }
-      attempt = new Attempt(library, from);
+      attempt = new Attempt(library, from, clock.instant());
       VersionScan scan = gate.of(image).scan(from);
       synchronized (scans) {
         scans.add(scan);
@@ -144,14 +149,20 @@ public final class PatchRun {
       verdict = new Verdict(result, attempt == null ? null : attempt.tested(), reason(image, e));
     }
     Integer packages = null;
-    Verdict told = attempt == null || options.isDryRun() ? verdict : attempt.withLogAdvice(verdict);
+    Verdict told = verdict;
     try {
       packages = changedPackages(from, verdict.version());
-      if (!options.isDryRun() && attempt != null) {
-        finish(from, told);
-        if (attempt.finish(verdict)) {
-          announcement.add(verdict);
+      if (attempt != null && !options.isDryRun()) {
+        try {
+          if (attempt.finish(verdict)) {
+            announcement.add(verdict);
+          }
+          told = attempt.withAdvice(verdict);
+        } finally {
+          finish(from, told);
         }
+      } else if (attempt != null && verdict.result() == Result.REJECTED) {
+        told = attempt.withAdvice(verdict);
       }
     } catch (NotAllowedException e) {
       DebugLog.ignored("the user may not record the outcome", e);
@@ -162,7 +173,7 @@ public final class PatchRun {
         from,
         verdict.version(),
         verdict.result(),
-        told.reason(),
+        attempt == null ? told.reason() : attempt.reported(told),
         verdict.omissions(),
         gaps(from, verdict),
         packages,
@@ -253,7 +264,8 @@ public final class PatchRun {
       }
     }
     Gate own = gate.of(current.image());
-    attempt.use(OptionsDigest.of(own.options().image(), options.image()));
+    Map<Setting, String> settings = gate.operations().settings(current.reference());
+    attempt.use(OptionsDigest.of(own.options().image(), options.image()).with(settings));
     return new ImageUpdate(own, attempt, rollbacks, current, newBase).run();
   }
 

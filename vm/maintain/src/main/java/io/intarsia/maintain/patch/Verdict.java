@@ -40,6 +40,10 @@ record Verdict(
             .formatted(version.reference()));
   }
 
+  Verdict explained(String text) {
+    return new Verdict(result, version, text, omissions);
+  }
+
   /** Adds what was left out, unless the whole update was. Only open gaps change the result. */
   Verdict omitting(List<Omission> left, String image, AcceptedGaps accepted) {
     if (result.isFailure()) {

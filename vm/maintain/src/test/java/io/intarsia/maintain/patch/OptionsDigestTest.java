@@ -37,7 +37,10 @@ class OptionsDigestTest {
 
   @Test
   void eachOptionHasAKeyOfItsOwn() {
-    assertThat(Stream.of(Kind.values()).map(kind -> Attempt.digest(kind.name()).substring(0, 4)))
+    assertThat(
+            Stream.<Enum<?>>concat(
+                    Stream.of(Kind.values()), Stream.of(PatchOperations.Setting.values()))
+                .map(kind -> Attempt.digest(kind.name()).substring(0, 4)))
         .doesNotHaveDuplicates();
   }
 }

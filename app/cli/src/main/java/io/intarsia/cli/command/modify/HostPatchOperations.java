@@ -52,6 +52,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,6 +69,7 @@ final class HostPatchOperations implements PatchOperations {
   private final VersionScanner scanner;
   private final Duration bootTimeout;
   private final KnownPlans plans;
+  private final PatchSettings settings;
   private final Progress progress;
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -82,6 +84,12 @@ final class HostPatchOperations implements PatchOperations {
       Duration bootTimeout,
       int jobs) {
     this.plans = plans;
+    this.settings =
+        new PatchSettings(
+            systems,
+            bootTimeout,
+            program.gaps().accepted(),
+            program.userDirectory("XDG_CACHE_HOME", ".cache").resolve("patch.key"));
     this.progress = jobs == 1 ? program.progress() : new NotesOnly(program::note);
     this.program = program;
     this.library = systems.library();
@@ -137,6 +145,11 @@ final class HostPatchOperations implements PatchOperations {
     return last == null || trustedSource(last) != null
         ? List.of()
         : List.of(RefreshCommand.gap(last, " as root"));
+  }
+
+  @Override
+  public Map<Setting, String> settings(ImageReference version) {
+    return settings.of(version);
   }
 
   @Override

@@ -32,6 +32,7 @@ import io.intarsia.remote.download.WebClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,8 @@ public final class PatchCommand extends ImageOptionsCommand {
               knownPlans(),
               timeout.orElse(BootTest.DEFAULT_TIMEOUT),
               limit);
-      PatchRun run = new PatchRun(library, family, operations, options, program::note);
+      PatchRun run =
+          new PatchRun(library, family, operations, options, InstantSource.system(), program::note);
       outcomes = run.run(images, limit);
       if (!dryRun.get()) {
         PatchTimer.recordRun(program, library, images);

@@ -44,17 +44,11 @@ public record PackageFailure(String image, String manager, Predicate<String> isM
           "No space left on device|enough free space in /"
               + "|[KMG]B (?:more space )?(?:needed )?on the /");
 
-  /** What a script says if the host has run out of memory or lost its network. */
-  private static final Pattern HOST_FAULT =
-      Pattern.compile(
-          "killed by signal \\(Killed\\)|scriptlet failed, signal 9|Cannot allocate memory|^Killed$"
-              + "|Temporary failure (?:in name resolution|resolving)|Network is unreachable");
-
   private static final Pattern PATH = Pattern.compile("(?<![\\w./])/[\\w./+@-]*");
 
   /**
-   * Returns a {@link BadChangeException} if a package or the image is at fault. If no cause is
-   * found, the message is the {@code summary} and the end of the output.
+   * Returns a {@link BadChangeException} if a package has failed or the image is full. If no cause
+   * is found, the message is the {@code summary} and the end of the output.
    */
   public LibraryException explain(String summary, LastLines output) {
     List<String> lines =
@@ -76,12 +70,6 @@ public record PackageFailure(String image, String manager, Predicate<String> isM
       }
       reason = what + lackOfSpace(paths);
     } else if (name != null) {
-      List<String> last =
-          lines.subList(Math.max(0, failed - 1), Math.min(lines.size(), failed + 2));
-      int hostFault = first(HOST_FAULT, last);
-      if (hostFault >= 0) {
-        return new LibraryException(what + last.get(hostFault));
-      }
       reason =
           "%s%s; to leave it out, run 'intarsia edit %s --test-boot --chroot -- %s %s'"
               .formatted(what, cause(lines, failed), image, holdCommand(), name);

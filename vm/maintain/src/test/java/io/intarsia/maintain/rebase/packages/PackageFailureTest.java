@@ -35,12 +35,13 @@ class PackageFailureTest {
           """
           no licence~dpkg: error processing package a (--configure):~script returned error exit status 1 | true
           At least 5MB more space needed on the / filesystem. | true
-          dpkg: error processing package a (--configure):~script subprocess was killed by signal (Killed) | false
-          wget: Temporary failure in name resolution~dpkg: error processing package a (--configure): | false
+          dpkg: error processing package a (--configure):~script subprocess was killed by signal (Killed) | true
+          wget: Temporary failure in name resolution~dpkg: error processing package a (--configure): | true
           E: You don't have enough free space in /run/cache/archives/. | false
           E: Failed to fetch http://mirror.example/a.deb 503 | false
           """)
-  void blamesTheChangeOnlyIfItWouldFailOnAnyHost(String output, boolean isBad) throws IOException {
+  void blamesTheChangeIfAPackageFailsWhateverItsScriptSays(String output, boolean isBad)
+      throws IOException {
     assertThat(explain(output) instanceof BadChangeException).isEqualTo(isBad);
   }
 
