@@ -20,8 +20,11 @@ public final class ExitStatus {
 
   private ExitStatus() {}
 
-  /** The status of a command that has stored a version, or none: 3 if the version is damaged. */
+  /** The status of a command that has stored a version, or none. */
   public static int of(@Nullable CheckInResult version) {
-    return version != null && version.lost() > 0 ? DAMAGE_FOUND : DONE;
+    if (version != null && version.lost() > 0) {
+      return DAMAGE_FOUND;
+    }
+    return version != null && version.isRefused() ? FAILED : DONE;
   }
 }

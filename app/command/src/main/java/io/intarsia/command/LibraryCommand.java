@@ -91,6 +91,12 @@ public abstract class LibraryCommand extends Subcommand {
             + " default'.");
   }
 
+  protected final Argument<Boolean> replaceFlag() {
+    return flag(
+        "--replace",
+        "Make the new version the default even if it lacks the changes of the current one.");
+  }
+
   protected final Argument<RateLimit> rateOption(String verb) {
     String help = verb + " at most RATE bytes per second, such as 20MB.";
     return option("--limit-rate", "RATE", Converters::rate, help);

@@ -151,10 +151,7 @@ class EditTest {
     assertThat(cli.json("versions", "parent")).hasSize(1);
 
     assertThat(cli.json("edit", "child", "--", "touch", "etc/y").has("warnings")).isFalse();
-    assertThat(cli.json("edit", "parent", "--as", "child", "--", "touch", "etc/z").get("warnings"))
-        .singleElement()
-        .asString()
-        .contains("does not include the changes in child@2", "'intarsia default child@2'");
+    cli.refused("changes of child@2", "edit", "parent", "--as", "child", "--", "touch", "etc/z");
   }
 
   @ParameterizedTest
@@ -190,7 +187,8 @@ class EditTest {
     String unit =
         "keyed:/etc/systemd/system/multi-user.target.wants/generate-ssh-host-keys.service";
     String install =
-        "mkdir etc/ssh lib/systemd; touch usr/sbin/sshd lib/systemd/systemd; echo 1 >etc/ssh/ssh_host_rsa_key";
+        "mkdir etc/ssh lib/systemd; touch usr/sbin/sshd lib/systemd/systemd; echo 1"
+            + " >etc/ssh/ssh_host_rsa_key";
     assertThat(
             cli.json("edit", "keyed", "--keep-host-keys", "--", "sh", "-c", install)
                 .path("warnings"))
@@ -235,15 +233,13 @@ class EditTest {
   }
 
   @Test
-  void warnsWhenEditStartsFromOlderVersion() {
+  void anEditAsksWhichVersionIsMeantWhileACandidateWaits() {
     checkInShellImage("pinned");
     assertThat(cli.run("edit", "pinned", "--keep-default", "--", "touch", "etc/a").err())
-        .contains("'pinned' still refers to pinned@1, not to pinned@2")
-        .doesNotContain("starting from");
-    assertThat(cli.run("edit", "pinned", "--", "touch", "etc/b").err())
-        .contains(
-            "starting from pinned@1 (the default version) instead of the newest version, pinned@2",
-            "'pinned' still refers to pinned@1, not to pinned@3");
+        .contains("'pinned' still refers to pinned@1, not to pinned@2");
+    cli.refused("edit pinned@2 to keep its changes", "edit", "pinned", "--", "touch", "etc/b");
+    assertThat(cli.run("edit", "pinned@latest", "--", "touch", "etc/b").err())
+        .contains("'pinned' still refers to pinned@1, not to pinned@3");
   }
 
   /** Checks in an image with a shell copied from the host. */

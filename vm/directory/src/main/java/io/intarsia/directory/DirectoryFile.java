@@ -87,7 +87,10 @@ public final class DirectoryFile {
     attributes().read(FileAttributes.STORED.substring(USER.length()), value);
     String id = StandardCharsets.US_ASCII.decode(value.flip()).toString();
     CheckInRequest written =
-        request.toBuilder().trust(VersionTrust.of(VersionTrust.Source.GUEST)).build();
+        request.toBuilder()
+            .release(request.releaseOptions().withLiveFile(path.toRealPath().toString()))
+            .trust(VersionTrust.of(VersionTrust.Source.GUEST))
+            .build();
     try (ByteSource file = library.openDisk(id, 0)) {
       BackingFiles none = BackingFiles.none(path.toString());
       return isRaw(file, none)

@@ -4,7 +4,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.ReplacementWarnings;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.VersionSummary;
@@ -24,16 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Commit {
   private Commit() {}
 
-  /**
-   * @param isTemporary whether the calling command created the live image for its own work, and so
-   *     gives its own warnings
-   */
   static @Nullable CheckInResult run(
-      LibraryServices library,
-      SealedImage sealed,
-      CommitRequest commit,
-      boolean isTemporary,
-      Progress progress)
+      LibraryServices library, SealedImage sealed, CommitRequest commit, Progress progress)
       throws IOException {
     LayerStack disk = sealed.disk();
     LiveRecord live = sealed.live();
@@ -45,7 +37,7 @@ final class Commit {
     }
     CheckInResult result = store(library, live, disk, commit, progress);
     sealed.rebase(new ImageReference(result.image(), result.version()));
-    return withTakeoverNote(live, isTemporary ? result : withWarnings(library, live, result));
+    return withTakeoverNote(live, result);
   }
 
   /** Only stores the version. */
@@ -60,15 +52,16 @@ final class Commit {
     // Read after sealing: whoever else has written to these layers has deleted the mark before.
     VersionTrust trust =
         new LiveDirectory(library.directory()).editMark(live).read(LiveSeal.of(library));
-    String image = commit.image();
+    String image = commit.image() == null ? defaultImage(library, live) : commit.image();
     CheckInRequest request =
-        CheckInRequest.builder(image == null ? defaultImage(library, live) : image)
+        CheckInRequest.builder(image)
             .derivedFrom(
                 commit.derivedFrom() == null ? backingVersion(library, base) : commit.derivedFrom())
             .message(commit.message())
             .keepDefault(commit.keepDefault())
             .newestSeen(commit.newestSeen())
             .trust(trust)
+            .release(release(live, image, commit))
             .patchStep(commit.patchStep())
             .build();
     ChangedDisk changed =
@@ -77,27 +70,16 @@ final class Commit {
     return library.checkIn(changed, request, progress);
   }
 
-  /** Adds the warnings about what the version displaces, unless it continues an earlier commit. */
-  private static CheckInResult withWarnings(
-      LibraryServices library, LiveRecord live, CheckInResult result) {
+  /** The backing version counts even if it has been removed. */
+  private static ReleaseRequest release(LiveRecord live, String image, CommitRequest commit) {
+    ReleaseRequest release = commit.release();
+    if (release == null) {
+      release = ReleaseRequest.NONE.withCloneRecord(live.id());
+    }
     LiveRecord.Base base = live.base();
-    if (base != null && base.image().equals(result.image()) && live.wasCommitted()) {
-      return result;
-    }
-    ReplacementWarnings.Check check =
-        replacement -> {
-          if (base == null || !base.hasVersion()) {
-            return replacement.unrelated();
-          }
-          String warning = replacement.ofOtherImage();
-          return warning == null ? replacement.ofClone(live.name()) : warning;
-        };
-    CheckInResult warned = result;
-    for (String warning :
-        ReplacementWarnings.warnings(library, result.image(), result.version(), check)) {
-      warned = warned.withNote(warning);
-    }
-    return warned;
+    return base != null && base.image().equals(image)
+        ? release.withSource((int) base.version())
+        : release;
   }
 
   /** Adds a note if the version went to a different image than the backing version's. */

@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepDefault whether to keep the current default version
  * @param newestSeen see {@link io.intarsia.library.checkin.CheckInRequest#newestSeen}
  * @param patchStep see {@link io.intarsia.library.checkin.CheckInRequest#patchStep}
+ * @param release see {@link io.intarsia.library.checkin.CheckInRequest#release}
  */
 public record CommitRequest(
     @Nullable String image,
@@ -20,17 +22,23 @@ public record CommitRequest(
     @Nullable ImageReference derivedFrom,
     boolean keepDefault,
     @Nullable Integer newestSeen,
-    VersionStatus.@Nullable PatchStep patchStep) {
+    VersionStatus.@Nullable PatchStep patchStep,
+    @Nullable ReleaseRequest release) {
   /** Creates a request that does not check for concurrent changes. */
   public CommitRequest(
       @Nullable String image,
       @Nullable String message,
       @Nullable ImageReference derivedFrom,
       boolean keepDefault) {
-    this(image, message, derivedFrom, keepDefault, null, null);
+    this(image, message, derivedFrom, keepDefault, null, null, null);
   }
 
   public CommitRequest withPatchStep(VersionStatus.@Nullable PatchStep step) {
-    return new CommitRequest(image, message, derivedFrom, keepDefault, newestSeen, step);
+    return new CommitRequest(image, message, derivedFrom, keepDefault, newestSeen, step, release);
+  }
+
+  public CommitRequest withRelease(ReleaseRequest other) {
+    return new CommitRequest(
+        image, message, derivedFrom, keepDefault, newestSeen, patchStep, other);
   }
 }

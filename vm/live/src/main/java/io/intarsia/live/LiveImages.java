@@ -502,7 +502,7 @@ public final class LiveImages implements LiveService {
     try (SealedImage sealed = seal(name);
         Closeable _ = records().cacheUploads()) {
       pause.close();
-      return Commit.run(library, sealed, request, temporary.contains(name), progress);
+      return Commit.run(library, sealed, request, progress);
     }
   }
 

@@ -3,15 +3,18 @@ package io.intarsia.live;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +73,21 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
         parent == null ? null : ImageReference.parse(parent),
         options.keepDefault() || Boolean.parseBoolean(saved.getProperty("keepDefault")),
         seen == null || isRedirected ? null : Integer.valueOf(seen),
-        null);
+        null,
+        isRedirected ? null : release(saved));
+  }
+
+  /** A version that was to be tested or checked first stays a candidate. */
+  private static ReleaseRequest release(Properties saved) {
+    String hold = saved.getProperty("hold");
+    String seen = saved.getProperty("defaultSeen");
+    String recipe = saved.getProperty("recipe");
+    ReleaseRequest release =
+        ReleaseRequest.of(
+            hold == null ? null : HoldReason.Cause.valueOf(hold),
+            Boolean.parseBoolean(saved.getProperty("replace")));
+    release = seen == null ? release : release.withDefaultSeen(Integer.parseInt(seen));
+    return recipe == null ? release : release.withRecipe(recipe);
   }
 
   /** Commits a kept live image, and discards it. */
@@ -88,6 +105,11 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
     put(saved, "derivedFrom", request.derivedFrom());
     put(saved, "keepDefault", request.keepDefault());
     put(saved, "newestSeen", request.newestSeen());
+    ReleaseRequest release = Objects.requireNonNullElse(request.release(), ReleaseRequest.NONE);
+    put(saved, "hold", release.hold());
+    put(saved, "replace", release.replace());
+    put(saved, "defaultSeen", release.defaultSeen());
+    put(saved, "recipe", release.recipe());
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     saved.store(text, null);
     AtomicFile.replace(file(name), next -> Files.write(next, text.toByteArray()));

@@ -12,7 +12,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.AutoCommits;
 import io.intarsia.live.JournalWatch;
@@ -190,9 +189,8 @@ public abstract class DiskServerCommand extends LibraryCommand {
       if (commitOnClose.get() && status.get() == ExitStatus.DONE) {
         live.commitOnClose(version -> {
           program.hint("committed " + version.image() + "@" + version.version());
-          version.notes().forEach(program::note);
+          version.warnings().forEach(program::note);
           status.accumulateAndGet(ExitStatus.of(version), Math::max);
-          new DefaultVersion(library).afterCommit(version).forEach(program::note);
         });
       } else if (commitOnClose.get()) {
         program.note("nothing was committed, because the command failed");

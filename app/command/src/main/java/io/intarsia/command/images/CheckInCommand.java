@@ -19,14 +19,12 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.plan.Junk;
-import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.layers.Layer;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.layers.ReadLayers;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +110,7 @@ public class CheckInCommand extends LibraryCommand {
 
   private final Argument<String> message = messageOption();
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> replace = replaceFlag();
 
   protected final Argument<Boolean> keepFile =
       flag(
@@ -217,6 +216,7 @@ public class CheckInCommand extends LibraryCommand {
         .skipManifest(skipManifest.get())
         .backing(backing.orNull())
         .keepDefault(keepDefault.get())
+        .release(ReleaseRequest.of(null, replace.get()))
         .build();
   }
 
@@ -225,15 +225,7 @@ public class CheckInCommand extends LibraryCommand {
     ReadLayers chain = new ReadLayers(library, request(), program.progress());
     CheckInResult stored = layers.get() ? chain.read() : checkIn(library, request());
     CheckInResult result = BoxVersions.noteRepeat(library, stored, message.orElse(""));
-    result.notes().forEach(program::note);
-    List<ImageReference> created = new ArrayList<>();
-    created.add(new ImageReference(result.image(), result.version()));
-    for (Layer layer : chain.layers()) {
-      if (!layer.wasThere()) {
-        created.add(ImageReference.parse(layer.version()));
-      }
-    }
-    new DefaultVersion(library).after(created).forEach(program::note);
+    result.warnings().forEach(program::note);
     CloudReport.afterChange(library, result.image(), result.version()).ifPresent(program::hint);
     program.output().reportToJob(JobResult.of(result));
     printReport(

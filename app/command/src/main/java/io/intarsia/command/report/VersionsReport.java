@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.release.HoldReason;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,8 @@ public final class VersionsReport {
         .right("NEW", each -> Sizes.text(each.newBytes()))
         .right("STORED", each -> Sizes.text(each.storedBytes()))
         .leftIfAny("STATE", each -> StatusReport.state(each.status()), versions)
+        .leftIfAny(
+            "HELD BACK", each -> each.held() == null ? "" : each.held().cause().word(), versions)
         .leftIfAny("SCAN", each -> scan(each.status().scan()), versions)
         .leftIfAny("BOOT", each -> boot(each.status().boot()), versions)
         .left("DERIVED FROM", VersionSummary::derivedFrom)
@@ -66,6 +69,8 @@ public final class VersionsReport {
   /// @param lost chunks and objects that the last `verify` or `repair` found to be lost
   /// @param author user who checked it in, if known
   /// @param removed time of removal
+  /// @param heldBack why a candidate was held back; null for other versions, and if it was not
+  ///   recorded
   public record VersionJson(
       String image,
       int version,
@@ -82,7 +87,8 @@ public final class VersionsReport {
       @Nullable String author,
       @Nullable String removed,
       boolean isProtected,
-      VersionStatusJson status) {
+      VersionStatusJson status,
+      @Nullable HeldBackJson heldBack) {
     public static VersionJson of(VersionSummary version) {
       return new VersionJson(
           version.image(),
@@ -100,7 +106,24 @@ public final class VersionsReport {
           version.author(),
           version.removed(),
           version.isProtected(),
-          VersionStatusJson.of(version.status()));
+          VersionStatusJson.of(version.status()),
+          HeldBackJson.of(version));
+    }
+  }
+
+  /// @param cause a word from [the table of rules](releases.md#what-becomes-the-default), such as
+  ///   `outdated`
+  /// @param release the number of the default version at that time; null if there was none
+  /// @param reason the same as text
+  public record HeldBackJson(String cause, @Nullable Integer release, String reason) {
+    static @Nullable HeldBackJson of(VersionSummary version) {
+      HoldReason held = version.held();
+      return held == null
+          ? null
+          : new HeldBackJson(
+              held.cause().word(),
+              held.release() == 0 ? null : held.release(),
+              held.text(version.image()));
     }
   }
 }

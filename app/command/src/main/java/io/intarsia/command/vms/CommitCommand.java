@@ -8,8 +8,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.ConcurrentVersions;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
@@ -22,14 +20,14 @@ public class CommitCommand extends LibraryCommand {
   protected final Argument<String> live =
       parameter(
           "LIVE",
-          "The live image to commit. You can also commit a disk file in a directory mounted with 'intarsia"
-              + " mount --live', or that whole directory as a checkpoint.");
+          "The live image to commit. You can also commit a disk file in a directory mounted with"
+              + " 'intarsia mount --live', or that whole directory as a checkpoint.");
   protected final Argument<String> name =
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to add the version to. Required if LIVE is a file. Default: the image that LIVE was last"
-              + " committed to; the first time, a new image named LIVE.");
+          "The image to add the version to. Required if LIVE is a file. Default: the image that"
+              + " LIVE was last committed to; the first time, a new image named LIVE.");
   protected final Argument<String> message = messageOption();
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();
 
@@ -37,9 +35,12 @@ public class CommitCommand extends LibraryCommand {
     super(
         program,
         "Store the current state of a live image as a new version.",
-        "Afterwards, the live image uses the new version as its backing image. A VM can keep writing during the"
-            + " commit; the version is then a crash-consistent snapshot of the disk.",
-        "The version becomes its image's default. The image that LIVE was cloned from changes only if you name it.");
+        "Afterwards, the live image uses the new version as its backing image. A VM can keep"
+            + " writing during the commit; the version is then a crash-consistent snapshot of the"
+            + " disk.",
+        "The version becomes its image's default, unless it lacks a release that the image has"
+            + " gained since LIVE was cloned. It is then a candidate, and the exit status is 1. The"
+            + " image that LIVE was cloned from changes only if you name it.");
     examples(
         "intarsia commit vm1 web --message \"with nginx\"  # Save vm1 as the image web",
         "intarsia commit vm1 web --keep-default  # Add a version, but do not use it yet");
@@ -67,22 +68,12 @@ public class CommitCommand extends LibraryCommand {
         result = unsent.resend(live.get(), request, program.progress());
       }
     }
-    Integer seen = request.newestSeen();
-    String conflict =
-        result == null || seen == null
-            ? null
-            : new ConcurrentVersions(library, seen, null).conflict(result);
-    if (conflict != null) {
-      program.note(conflict);
-      printVersion(result);
-      return Math.max(ExitStatus.of(result), ExitStatus.FAILED);
-    }
     if (result == null) {
       program.note(
           "'" + live.get() + "' has not changed since its last version; no version was created");
     } else {
-      result.notes().forEach(program::note);
-      new DefaultVersion(library).afterCommit(result).forEach(program::note);
+      result.warnings().forEach(program::note);
+
       CloudReport.afterChange(library, result.image(), result.version()).ifPresent(program::hint);
     }
     printVersion(result);

@@ -62,9 +62,7 @@ record RemoteCheckIn(LibraryServices library, ServerAddress server, Path scratch
           addKnownVersion(image, reference(versions.getLast()), base == null);
         }
         CheckInResult stored = image.checkIn(request, null, progress);
-        if (request.keepDefault()) {
-          image.keepDefault();
-        }
+
         try {
           result = send(image, stored, versions.isEmpty(), progress);
         } catch (LibraryException e) {

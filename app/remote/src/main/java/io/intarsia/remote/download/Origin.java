@@ -1,5 +1,6 @@
 package io.intarsia.remote.download;
 
+import io.intarsia.library.defaults.ReleaseRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ public record Origin(
     long modified,
     String options,
     @Nullable String upstream) {
-  public static final String PREFIX = "download ";
+  public static final String PREFIX = ReleaseRequest.DOWNLOAD;
   private static final String SEPARATOR = ": ";
 
   /** Returns null if the version was not downloaded. */

@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -84,8 +85,9 @@ public final class Request {
   private Map<String, @Nullable Object> options(Record record, int from) {
     Map<String, @Nullable Object> options = RecordShape.of(record.getClass()).given(record, from);
     options.replaceAll((name, value) -> {
-      if (value instanceof TaggedFields fields && fields.areIgnorable()) {
-        return fields; // a server of version 2 may ignore them
+      if (value instanceof ReleaseRequest
+          || (value instanceof TaggedFields fields && fields.areIgnorable())) {
+        return value; // a server of version 2 may ignore them
       }
       use(record.getClass(), name);
       return compact(value);

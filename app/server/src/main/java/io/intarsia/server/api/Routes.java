@@ -30,7 +30,7 @@ final class Routes {
               "POST",
               "images/{image}",
               "checkin - {image}",
-              "message format derived-from free-space drop no-index keep-default"),
+              "message format derived-from free-space drop no-index keep-default replace"),
           Route.of(
               "DELETE",
               "images/{image}",

@@ -75,7 +75,7 @@ public record ImageMarks(
           .toList();
     }
     ImageReference reference = new ImageReference(name, image.image().defaultVersion());
-    VersionMarks current = new VersionMarks(reference, image.status(), true);
+    VersionMarks current = new VersionMarks(reference, image.status(), true, null);
     ScanFindings advisories =
         findings(name).filter(ImageMarks::isOfAdvisories).findAny().orElse(null);
     // Earlier releases recorded a scan's findings, but not its counts.
@@ -120,7 +120,8 @@ public record ImageMarks(
       return List.of();
     }
     VersionMarks marks =
-        new VersionMarks(version.reference(), version.status(), version.isDefault());
+        new VersionMarks(
+            version.reference(), version.status(), version.isDefault(), version.held());
     VersionSummary result = madeFrom(version, versions);
     Mark state =
         result == null ? marks.release("", stepsToRelease(version)) : marks.intermediate(result);
@@ -161,7 +162,8 @@ public record ImageMarks(
     }
     List<Step> steps = new ArrayList<>(stepsToRelease(newer));
     steps.add(details(newer.reference()));
-    return new VersionMarks(newer.reference(), newer.status(), false).release("update ", steps);
+    return new VersionMarks(newer.reference(), newer.status(), false, newer.held())
+        .release("update ", steps);
   }
 
   /** A version that a later one has superseded needs no command. */

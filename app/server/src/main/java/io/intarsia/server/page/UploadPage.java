@@ -3,7 +3,6 @@ package io.intarsia.server.page;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
@@ -113,8 +112,8 @@ final class UploadPage {
         CheckInResult result =
             library.checkIn(uploads.open(visit.user(), upload.id()), request, progress);
         JobResult.of(result).reportTo(progress);
-        result.notes().forEach(progress::note);
-        new DefaultVersion(library).after(result).forEach(progress::note);
+        result.requireNotRefused();
+        result.warnings().forEach(progress::note);
       } finally {
         uploads.delete(visit.user(), upload.id());
       }

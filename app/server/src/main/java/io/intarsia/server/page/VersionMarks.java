@@ -6,6 +6,7 @@ import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.status.ShortList;
 import io.intarsia.server.page.Mark.Command;
 import io.intarsia.server.page.Mark.Level;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the recorded status of a version into marks. */
-record VersionMarks(ImageReference version, VersionStatus status, boolean isDefault) {
+record VersionMarks(
+    ImageReference version, VersionStatus status, boolean isDefault, @Nullable HoldReason held) {
   private static final int SEVERITIES_IN_A_MARK = 2;
 
   /**
@@ -50,7 +52,8 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
     } else if (state == ReleaseState.WITHDRAWN) {
       all.add(Link.manual("Going back", "guides/patch.md", "going-back"));
     }
-    String reason = status.reason().isEmpty() ? "." : ", because " + status.reason() + ".";
+    String why = held == null ? status.reason() : held.text(version.name());
+    String reason = why.isEmpty() ? "." : ", because " + why + ".";
     return new Mark(
         anchor(),
         state == ReleaseState.REJECTED ? Level.PROBLEM : Level.NOTE,

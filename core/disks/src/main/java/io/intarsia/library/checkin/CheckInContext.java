@@ -4,21 +4,27 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.cloud.ProjectNames;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -109,23 +115,49 @@ record CheckInContext(
   }
 
   VersionCommit versionCommit(@Nullable VersionId derivedFrom) throws IOException {
-    return versionCommit(derivedFrom, /* isHeldBack= */ false);
+    return versionCommit(derivedFrom, /* isTruncated= */ false, /* isUnknown= */ false);
   }
 
-  VersionCommit versionCommit(@Nullable VersionId derivedFrom, boolean isHeldBack)
-      throws IOException {
-    CheckInRequest effective = changesHeldImage() ? request.withKeepDefault(true) : request;
+  VersionCommit versionCommit(
+      @Nullable VersionId derivedFrom, boolean isTruncated, boolean isUnknown) throws IOException {
+    ReleaseRequest release = request.releaseOptions();
+    if (isTruncated && importsFile()) {
+      release = release.withHold(HoldReason.Cause.TRUNCATED);
+    }
+    if (isUnknown && importsFile() && request.detectsFormat()) {
+      release = release.withUnknownDisk();
+    }
     return new VersionCommit(
-        workspace, quarantine, effective, image, derivedFrom, isHeldBack, startNanos);
+        workspace,
+        quarantine,
+        request,
+        image,
+        derivedFrom,
+        sources(derivedFrom),
+        release,
+        startNanos);
   }
 
-  /** An edit or rebase of an image without a release would release what was held back. */
-  private boolean changesHeldImage() throws IOException {
+  /** A whole disk owes nothing to its parent unless the request names that. */
+  private List<Version> sources(@Nullable VersionId parent) throws IOException {
+    if (ImagePermissions.isServiceImage(request.name())
+        || (image instanceof MachineImage machine && machine.isBackup())) {
+      return List.of();
+    }
     Catalog catalog = workspace.catalog();
-    Image target = base == null ? null : catalog.image(request.name());
-    Long number = target == null ? null : target.defaultVersion();
-    return target != null
-        && number != null
-        && catalog.status(new VersionId(target.id(), number)).state().wasNeverReleased();
+    VersionId changed = base == null || request.backing() != null ? null : base.origin(catalog);
+    Integer own = request.releaseOptions().source();
+    Image target = own == null ? null : catalog.image(request.name());
+    List<Version> sources = new ArrayList<>();
+    for (VersionId id :
+        Arrays.asList(
+            request.derivedFrom() != null ? parent : own == null ? changed : null,
+            own == null || target == null ? null : new VersionId(target.id(), own))) {
+      Version source = id == null ? null : catalog.version(id);
+      if (source != null) {
+        sources.add(source);
+      }
+    }
+    return sources;
   }
 }

@@ -2,10 +2,13 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.checkin.plan.Junk;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  *     io.intarsia.library.Library#openFile}
  * @param notes remarks to store with the version, after those about its container
  * @param newestSeen the number of the image's newest version when the work on this one began, or 0
- *     if it had none. If it has gained another since, the current default version is kept. Null
- *     skips the check
+ *     if it had none. Null if that is unknown
  * @param trust that of the source, which only ever lowers the version's. Null stands for a file
  *     that the user vouches for, or for a guest's data if the disks are given as changes or as a VM
  * @param patchStep how {@code patch} has made the changes; null for any other check-in
+ * @param release what else decides whether it becomes the default; null if nothing does
  */
 public record CheckInRequest(
     @Nullable Path file,
@@ -57,7 +60,8 @@ public record CheckInRequest(
     List<String> notes,
     @Nullable Integer newestSeen,
     @Nullable VersionTrust trust,
-    VersionStatus.@Nullable PatchStep patchStep) {
+    VersionStatus.@Nullable PatchStep patchStep,
+    @Nullable ReleaseRequest release) {
   public CheckInRequest {
     drop = Set.copyOf(drop);
     allowedBacking = List.copyOf(allowedBacking);
@@ -94,6 +98,7 @@ public record CheckInRequest(
         .notes(notes)
         .newestSeen(newestSeen)
         .trust(trust)
+        .release(release)
         .patchStep(patchStep);
   }
 
@@ -115,6 +120,22 @@ public record CheckInRequest(
   /** Returns a copy with the given value of {@link #keepDefault}. */
   public CheckInRequest withKeepDefault(boolean keep) {
     return toBuilder().keepDefault(keep).build();
+  }
+
+  /** The {@link #release}, with the hold that the other components ask for. */
+  public ReleaseRequest releaseOptions() {
+    ReleaseRequest given = Objects.requireNonNullElse(release, ReleaseRequest.NONE);
+    if (patchStep != null) {
+      return given.withHold(HoldReason.Cause.PATCH);
+    }
+    return keepDefault && given.hold() == null
+        ? given.withHold(HoldReason.Cause.KEEP_DEFAULT)
+        : given;
+  }
+
+  /** Whether the check-in finds out by itself what the file contains. */
+  public boolean detectsFormat() {
+    return format == null && index;
   }
 
   /** Returns a copy that also keeps the original image file. */
@@ -143,6 +164,8 @@ public record CheckInRequest(
     private @Nullable Integer newestSeen;
     private @Nullable VersionTrust trust;
     private VersionStatus.@Nullable PatchStep patchStep;
+
+    private @Nullable ReleaseRequest release;
 
     private Builder(String name) {
       this.name = name;
@@ -238,6 +261,11 @@ public record CheckInRequest(
       return this;
     }
 
+    public Builder release(@Nullable ReleaseRequest release) {
+      this.release = ReleaseRequest.NONE.equals(release) ? null : release;
+      return this;
+    }
+
     public CheckInRequest build() {
       return new CheckInRequest(
           file,
@@ -258,7 +286,8 @@ public record CheckInRequest(
           notes,
           newestSeen,
           trust,
-          patchStep);
+          patchStep,
+          release);
     }
   }
 }

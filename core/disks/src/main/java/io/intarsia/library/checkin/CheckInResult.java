@@ -1,9 +1,15 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.library.checkin.plan.FullListing;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.record.Dropped;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a check-in. Sizes are uncompressed unless stated otherwise.
@@ -28,6 +34,7 @@ import java.util.List;
  * @param foundDamage whether other versions were damaged, even if this one has repaired them. Only
  *     administrators learn about other images
  * @param fullListings the file systems whose files were all listed
+ * @param held why the version is only a candidate; null if it was released
  */
 public record CheckInResult(
     String image,
@@ -48,7 +55,8 @@ public record CheckInResult(
     List<String> notes,
     long lost,
     boolean foundDamage,
-    List<FullListing> fullListings) {
+    List<FullListing> fullListings,
+    @Nullable HoldReason held) {
   /** Returns a copy with the name and number that the version has in another store. */
   public CheckInResult as(String otherImage, int otherVersion) {
     return new CheckInResult(
@@ -70,7 +78,34 @@ public record CheckInResult(
         notes,
         0,
         false,
-        fullListings);
+        fullListings,
+        null);
+  }
+
+  /** Returns a copy that has a reason to be {@link #held}, or none. */
+  public CheckInResult withHeld(@Nullable HoldReason reason) {
+    return with(understood, notes, lost, foundDamage, fullListings, reason);
+  }
+
+  /** The notes, and what the user can do if the version was held back. */
+  public List<String> warnings() {
+    return Stream.concat(notes.stream(), holdWarning().stream()).toList();
+  }
+
+  private Optional<String> holdWarning() {
+    return held == null ? Optional.empty() : held.warning(new ImageReference(image, version));
+  }
+
+  /** Throws if the version {@link #isRefused}. */
+  public void requireNotRefused() throws LibraryException {
+    if (isRefused()) {
+      throw new LibraryException(holdWarning().orElseThrow());
+    }
+  }
+
+  /** Whether it was held back although the request asked for a release. */
+  public boolean isRefused() {
+    return held != null && held.isFailure();
   }
 
   /** Returns a copy with an additional note. */
@@ -80,7 +115,7 @@ public record CheckInResult(
 
   /** Returns a copy that has {@link #foundDamage}. */
   public CheckInResult withDamageFound() {
-    return with(understood, notes, lost, true, fullListings);
+    return with(understood, notes, lost, true, fullListings, held);
   }
 
   /** Returns a copy with a count of {@link #lost} data, and a warning unless the count is 0. */
@@ -91,22 +126,23 @@ public record CheckInResult(
             image
                 + "@"
                 + version
-                + " is incomplete: your changes were stored, but the backing version is damaged; run 'intarsia repair --from STORE|FILE' with an intact copy of that version",
+                + " is incomplete: your changes were stored, but the backing version is damaged;"
+                + " run 'intarsia repair --from STORE|FILE' with an intact copy of that version",
             count);
   }
 
   private CheckInResult with(String note, long lostCount) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return with(understood, all, lostCount, foundDamage, fullListings);
+    return with(understood, all, lostCount, foundDamage, fullListings, held);
   }
 
   CheckInResult withUnderstood(List<Understood> places) {
-    return with(places, notes, lost, foundDamage, fullListings);
+    return with(places, notes, lost, foundDamage, fullListings, held);
   }
 
   CheckInResult withFullListings(List<FullListing> listings) {
-    return with(understood, notes, lost, foundDamage, listings);
+    return with(understood, notes, lost, foundDamage, listings, held);
   }
 
   private CheckInResult with(
@@ -114,7 +150,8 @@ public record CheckInResult(
       List<String> all,
       long lostCount,
       boolean damage,
-      List<FullListing> listings) {
+      List<FullListing> listings,
+      @Nullable HoldReason reason) {
     return new CheckInResult(
         image,
         version,
@@ -134,7 +171,8 @@ public record CheckInResult(
         all,
         lostCount,
         damage,
-        listings);
+        listings,
+        reason);
   }
 
   public long newBytes() {

@@ -56,7 +56,7 @@ final class PlannedCheckIn {
   /** Guides the chunking even if the strategy references none of its data. */
   private final @Nullable ChangedBase base;
 
-  private boolean isHeldBack;
+  private boolean isTruncated;
 
   PlannedCheckIn(CheckInContext context, CheckInStrategy strategy) {
     this.context = context;
@@ -77,21 +77,23 @@ final class PlannedCheckIn {
           .requireCheckIn(request.name(), workspace.catalog().image(request.name()));
       workspace.store(); // opens while the planner runs
       Truncation truncation = planning.truncation();
-      isHeldBack = truncation.isFound() && context.importsFile();
+      isTruncated = truncation.isFound();
       CheckInResult same =
           strategy == CheckInStrategy.FULL_UNLESS_IDENTICAL
               ? reuseIdentical(planning, derivedFrom)
               : null;
-      CheckInResult result = truncation.explain(same != null ? same : store(planning, derivedFrom));
-      return isHeldBack
-          ? result.withNote(
-              "the version is only a candidate; if its disks are complete, release it with 'intarsia default'")
-          : result;
+      return truncation.explain(same != null ? same : store(planning, derivedFrom));
     } finally {
       if (base != null) {
         DiskSession.endTask();
       }
     }
+  }
+
+  private VersionCommit versionCommit(@Nullable VersionId derivedFrom, VersionCommit.Stored stored)
+      throws IOException {
+    return context.versionCommit(
+        derivedFrom, isTruncated, Understood.isNothing(stored.understood()));
   }
 
   private Planning planning(PlanOptions options) throws IOException {
@@ -122,9 +124,7 @@ final class PlannedCheckIn {
     try {
       return request.keepFile() || hasFile
           ? commitWithFile(derivedFrom, stored, same::requireStillPresent)
-          : context
-              .versionCommit(derivedFrom, isHeldBack)
-              .commit(null, stored, same::requireStillPresent);
+          : versionCommit(derivedFrom, stored).commit(null, stored, same::requireStillPresent);
     } catch (SameVersion.GoneException | CondemnedException e) {
       return null;
     }
@@ -182,7 +182,7 @@ final class PlannedCheckIn {
       CheckInResult result =
           request.keepFile()
               ? commitWithFile(derivedFrom, stored, _ -> {})
-              : context.versionCommit(derivedFrom, isHeldBack).commit(inserter, stored, _ -> {});
+              : versionCommit(derivedFrom, stored).commit(inserter, stored, _ -> {});
       return result.withFullListings(fullListings(plan));
     } finally {
       threads.shutdownNow();
@@ -253,8 +253,7 @@ final class PlannedCheckIn {
                 .put(inserter::putObject);
         inserter.seal();
         InsertCounts more = KeepFile.sum(keepFile.counts(), inserter.counts());
-        return context
-            .versionCommit(derivedFrom, isHeldBack)
+        return versionCommit(derivedFrom, stored)
             .commit(inserter, stored.with(manifest, more, keepFile.notes()), condition);
       }
     } finally {

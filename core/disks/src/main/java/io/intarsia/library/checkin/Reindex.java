@@ -280,6 +280,7 @@ public final class Reindex {
         List.of(),
         0,
         false,
-        List.of());
+        List.of(),
+        null);
   }
 }

@@ -28,6 +28,11 @@ public record Understood(
     long files,
     @Nullable String problem) {
 
+  /** Whether an image has neither a partition table nor a known signature. */
+  public static boolean isNothing(List<Understood> places) {
+    return places.stream().allMatch(each -> each.filesystem == null && each.partition.equals("p0"));
+  }
+
   static List<Understood> of(List<RegionPlan> regions) {
     List<Understood> understood = new ArrayList<>();
     for (RegionPlan plan : regions) {

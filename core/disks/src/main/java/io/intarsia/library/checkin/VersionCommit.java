@@ -11,6 +11,9 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.defaults.DefaultRule;
+import io.intarsia.library.defaults.Derivation;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.TaggedFields;
@@ -18,6 +21,7 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.release.ReleaseRules;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds a stored version, given its parent (or null) and the check-in's start in nano time.
  *
- * @param isHeldBack whether it becomes a candidate, without holding back later versions
+ * @param sources the versions that it changes; empty for a fresh build or a backup
  */
 record VersionCommit(
     Workspace workspace,
@@ -45,7 +49,8 @@ record VersionCommit(
     CheckInRequest request,
     DiskImage image,
     @Nullable VersionId derivedFrom,
-    boolean isHeldBack,
+    List<Version> sources,
+    ReleaseRequest release,
     long startNanos) {
 
   /**
@@ -94,7 +99,9 @@ record VersionCommit(
     VersionFinder.Found there = request.reuse() ? find(stored.manifest()) : null;
     if (there != null) {
       quarantine.requireCurrent();
-      return result(there.image().name(), there.version().id().number(), stored).withLost(lost);
+      return result(there.image().name(), there.version().id().number(), stored)
+          .withLost(lost)
+          .withHeld(new ReleaseStates(workspace.catalog()).holdReason(there.version()));
     }
     if (request.keepDefault()) {
       keepDefault();
@@ -123,8 +130,19 @@ record VersionCommit(
                           null,
                           request.keepFile(),
                           trust(catalog),
-                          TaggedFields.NONE);
-                  HoldReason held = holdReason(catalog.image(request.name()));
+                          Derivation.of(sources.stream().map(Version::created).toList(), release)
+                              .addTo(TaggedFields.NONE));
+                  HoldReason held =
+                      new DefaultRule(workspace, catalog)
+                          .decide(
+                              new DefaultRule.NewVersion(
+                                  added.id(),
+                                  stored.manifest(),
+                                  added.created(),
+                                  added.message(),
+                                  sources,
+                                  request.newestSeen(),
+                                  release));
                   return held == null
                       ? List.of(version)
                       : List.of(
@@ -134,7 +152,9 @@ record VersionCommit(
             .getFirst();
     ManifestCopies.save(workspace, stored.manifest());
     long number = ((CatalogChange.VersionAdded) entry.change()).id().number();
-    return result(request.name(), number, stored).withLost(lost);
+    return result(request.name(), number, stored)
+        .withLost(lost)
+        .withHeld(HoldReason.in(entry.fields()));
   }
 
   /** A parent counts only if the request names it: a new file owes nothing to its predecessor. */
@@ -146,28 +166,6 @@ record VersionCommit(
     return derivedFrom != null && namesParent && !trust.isUntrustedByAll()
         ? trust.and(new RecordedTrust(workspace, catalog).of(derivedFrom))
         : trust;
-  }
-
-  private @Nullable HoldReason holdReason(@Nullable Image image) {
-    Long current = image == null ? null : image.defaultVersion();
-    int release = current == null ? 0 : current.intValue();
-    if (isHeldBack) {
-      return new HoldReason(HoldReason.Cause.TRUNCATED, release);
-    } else if (request.patchStep() != null) {
-      return new HoldReason(HoldReason.Cause.PATCH, release);
-    } else if (isOvertaken(image)) {
-      return new HoldReason(HoldReason.Cause.OVERTAKEN, release);
-    }
-    return request.keepDefault() ? new HoldReason(HoldReason.Cause.KEEP_DEFAULT, release) : null;
-  }
-
-  /** Whether the image has gained a version that the new one would displace. */
-  private boolean isOvertaken(@Nullable Image image) {
-    Integer seen = request.newestSeen();
-    return seen != null
-        && image != null
-        && image.newestVersion() != null
-        && image.newestVersion() > seen;
   }
 
   private static VersionRecord asCandidate(VersionId id) {
@@ -210,7 +208,8 @@ record VersionCommit(
         notes(stored),
         0,
         false,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** Nothing is omitted if the image file itself is kept. */

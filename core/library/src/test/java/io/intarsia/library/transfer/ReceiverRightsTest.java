@@ -293,6 +293,7 @@ class ReceiverRightsTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

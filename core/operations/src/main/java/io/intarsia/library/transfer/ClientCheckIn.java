@@ -4,6 +4,9 @@ import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.Understood;
+import io.intarsia.library.defaults.History;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
@@ -42,6 +45,9 @@ public final class ClientCheckIn implements AutoCloseable {
   private final Set<Instant> siblings = new LinkedHashSet<>();
   private @Nullable SentVersion base;
   private boolean keepsDefault;
+  private ReleaseRequest release = ReleaseRequest.NONE;
+  private @Nullable History baseHistory;
+  private @Nullable History history;
   private VersionTrust trust = VersionTrust.UNKNOWN;
 
   private ClientCheckIn(Transfer to, Workspaces workspaces) {
@@ -66,10 +72,12 @@ public final class ClientCheckIn implements AutoCloseable {
 
   /** Omits the data of a version at the destination; {@code isBase} marks the parent. */
   public void know(ImageReference version, boolean isBase) throws IOException {
-    SentVersion remote = to.offer(version).version();
+    Offer offer = to.offer(version);
+    SentVersion remote = offer.version();
     follow(remote.created());
     if (isBase) {
       base = remote;
+      baseHistory = offer.history();
     }
     if (known.stream().anyMatch(each -> each.id().equals(remote.id()))) {
       return;
@@ -93,11 +101,6 @@ public final class ClientCheckIn implements AutoCloseable {
     siblings.add(created);
   }
 
-  /** Has the destination pin its default version when it adds the new one. */
-  public void keepDefault() {
-    keepsDefault = true;
-  }
-
   /** Whether a version that was passed to {@link #know} is damaged or has been removed. */
   public boolean isBaseLost() throws IOException {
     List<String> ids = known.stream().map(SentVersion::id).toList();
@@ -110,11 +113,19 @@ public final class ClientCheckIn implements AutoCloseable {
     trust = Objects.requireNonNullElse(request.trust(), VersionTrust.ADMINISTRATOR);
     if (request.derivedFrom() != null) {
       trust = trust.and(VersionTrust.orUnknown(base == null ? null : base.trust()));
+      history = base == null ? null : History.after(base.created(), baseHistory);
     }
-    return workspaces.call(workspace -> {
-      workspace.store().leaveOut(chunks::contains);
-      return new CheckIn(workspace, withoutReferences(request), image, progress).run();
-    });
+    keepsDefault = request.keepDefault();
+    CheckInResult stored =
+        workspaces.call(workspace -> {
+          workspace.store().leaveOut(chunks::contains);
+          return new CheckIn(workspace, withoutReferences(request), image, progress).run();
+        });
+    release = request.releaseOptions();
+    if (request.detectsFormat() && Understood.isNothing(stored.understood())) {
+      release = release.withUnknownDisk();
+    }
+    return stored;
   }
 
   /** Drops the request's references to versions that only the destination has. */
@@ -139,9 +150,10 @@ public final class ClientCheckIn implements AutoCloseable {
     Received received =
         new PushVersion(new Sender(), to, progress)
             .keepingDefault(keepsDefault)
+            .releasing(release)
             .run(version, null)
             .received();
-    return stored.as(received.name(), received.version());
+    return stored.as(received.name(), received.version()).withHeld(received.held());
   }
 
   @Override
@@ -163,7 +175,8 @@ public final class ClientCheckIn implements AutoCloseable {
       return new Offer(
           sent.asCheckIn(List.copyOf(siblings), ancestors, trust),
           known.stream().map(SentVersion::id).toList(),
-          null);
+          null,
+          history);
     }
 
     @Override

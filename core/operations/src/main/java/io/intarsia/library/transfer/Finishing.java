@@ -9,7 +9,6 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RecordedTrust;
@@ -18,6 +17,7 @@ import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -31,7 +31,6 @@ import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -58,12 +57,16 @@ record Finishing(
     ImageReference.checkName(name);
     Version existing =
         workspace.read(catalog -> Optional.ofNullable(find(catalog, manifest))).orElse(null);
-    ReceivedStatus status = ReceivedStatus.of(workspace, sent, keepsDefault);
+    ReceivedRelease release = new ReceivedRelease(workspace, sent, manifest, keepsDefault);
     if (existing != null) {
-      if (!status.sent().equals(VersionStatus.NONE)) {
-        workspace.commitAll(null, catalog -> status.ofExisting(workspace, catalog, existing));
+      if (!workspace.read(catalog -> release.update(catalog, existing)).isEmpty()) {
+        workspace.commitAll(null, catalog -> release.update(catalog, existing));
       }
-      return new Received(name, (int) existing.id().number(), false);
+      HoldReason held =
+          workspace
+              .read(catalog -> Optional.ofNullable(release.ofExisting(catalog, existing)))
+              .orElse(null);
+      return new Received(name, (int) existing.id().number(), false, held);
     }
     if (quarantine.lost(manifest) > 0) {
       throw incomplete();
@@ -91,7 +94,7 @@ record Finishing(
                 .commitAll(
                     inserter,
                     catalog ->
-                        withStatus(catalog, record(catalog, manifest, bytes, keepsFile), status))
+                        withStatus(catalog, record(catalog, manifest, bytes, keepsFile), release))
                 .getFirst();
         if (entry.change() instanceof CatalogChange.VersionAdded added) {
           ManifestCopies.save(workspace, manifest);
@@ -99,7 +102,7 @@ record Finishing(
             new LateAncestors(workspace)
                 .arrived(added.id(), sent.id(), missingAncestors(added.derivedFrom()));
           }
-          return new Received(name, (int) added.id().number(), true);
+          return new Received(name, (int) added.id().number(), true, HoldReason.in(entry.fields()));
         }
       }
     } catch (AddedMeanwhileException e) {
@@ -110,12 +113,10 @@ record Finishing(
   }
 
   private static List<VersionRecord> withStatus(
-      Catalog catalog, VersionRecord entry, ReceivedStatus status) throws IOException {
-    List<VersionRecord> records = new ArrayList<>(List.of(entry));
-    if (entry.change() instanceof CatalogChange.VersionAdded added) {
-      records.addAll(status.ofNew(catalog, added.id()));
-    }
-    return records;
+      Catalog catalog, VersionRecord entry, ReceivedRelease release) throws IOException {
+    return entry.change() instanceof CatalogChange.VersionAdded added
+        ? release.ofNew(catalog, entry, added)
+        : List.of(entry);
   }
 
   static LibraryException incomplete() {

@@ -10,6 +10,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.defaults.History;
 import io.intarsia.library.history.Parents;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.VersionRecord;
@@ -100,11 +101,13 @@ final class Offering {
             neighbors(order),
             ReceivedStatus.toSend(new ReleaseStates(catalog), image, version),
             trust(),
-            entry.fields().isEmpty() ? null : entry.fields());
+            entry.fields().isEmpty() ? null : entry.fields(),
+            null);
     return new Offer(
         sent,
         similar(nearest, ancestors, fileSystems),
-        new StoredOptions(workspace, catalog).toSend(image));
+        new StoredOptions(workspace, catalog).toSend(image),
+        History.toSend(catalog, image, version));
   }
 
   /** The name of another user may belong to somebody else at the receiver. */

@@ -2,6 +2,7 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -35,6 +36,7 @@ public final class PushVersion {
   private final Progress progress;
   private final RateLimit limit;
   private boolean keepsDefault;
+  private @Nullable ReleaseRequest release;
   private @Nullable Instant sharedTime;
   private long sentChunks;
   private long sentBytes;
@@ -54,6 +56,12 @@ public final class PushVersion {
   /** Sets whether the receiver pins its current default version before it adds this one. */
   public PushVersion keepingDefault(boolean keeps) {
     keepsDefault = keeps;
+    return this;
+  }
+
+  /** Has the receiver check the version against its own history, instead of copying its state. */
+  public PushVersion releasing(ReleaseRequest request) {
+    release = request;
     return this;
   }
 
@@ -94,7 +102,9 @@ public final class PushVersion {
 
   private PushResult run(Offer offer, @Nullable String name) throws IOException {
     SentVersion sent =
-        sharedTime == null ? offer.version() : offer.version().withSibling(sharedTime);
+        offer
+            .version()
+            .with(sharedTime, release == null ? null : release.withHistory(offer.history()));
     Set<String> candidates = new LinkedHashSet<>(List.of(sent.id()));
     candidates.addAll(offer.similar());
     List<String> common = common(candidates);

@@ -5,6 +5,7 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.TaggedFields;
 import io.intarsia.library.record.VersionTrust;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param trust what it has at the sender; null if that records none. {@link
  *     VersionTrust.Source#USER} stands for the user who transfers it
  * @param fields the tagged fields of its record; null if there are none
+ * @param release null to copy its state without a check
  */
 public record SentVersion(
     String id,
@@ -53,7 +55,8 @@ public record SentVersion(
     @Nullable Neighbors neighbors,
     @Nullable VersionStatus status,
     @Nullable VersionTrust trust,
-    @Nullable TaggedFields fields) {
+    @Nullable TaggedFields fields,
+    @Nullable ReleaseRequest release) {
 
   public SentVersion {
     siblings = List.copyOf(siblings);
@@ -76,14 +79,14 @@ public record SentVersion(
     return status != null && status.state() != ReleaseState.RELEASED;
   }
 
-  /** A copy with one more sibling. */
-  SentVersion withSibling(Instant sibling) {
+  /** A copy with one more sibling, unless that is null, and with a request for its release. */
+  SentVersion with(@Nullable Instant sibling, @Nullable ReleaseRequest request) {
     return new SentVersion(
         id,
         image,
         number,
         created,
-        Stream.concat(siblings.stream(), Stream.of(sibling)).toList(),
+        Stream.concat(siblings.stream(), Stream.ofNullable(sibling)).toList(),
         author,
         message,
         ancestors,
@@ -97,7 +100,8 @@ public record SentVersion(
         neighbors,
         status,
         trust,
-        fields);
+        fields,
+        request);
   }
 
   /** A copy with new siblings, ancestors and trust, and no author. */
@@ -122,7 +126,8 @@ public record SentVersion(
         null,
         status != null && status.state().wasNeverReleased() ? status : null,
         ofSource,
-        fields);
+        fields,
+        release);
   }
 
   /**

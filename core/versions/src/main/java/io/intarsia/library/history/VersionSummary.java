@@ -45,7 +45,7 @@ public record VersionSummary(
     int current =
         versions.stream().filter(each -> each.isDefault).mapToInt(each -> each.version).sum();
     return versions.reversed().stream()
-        .filter(each -> each.removed == null && !each.isDefault)
+        .filter(each -> each.removed == null && !each.isDefault && each.status.conflicts() == null)
         .filter(each -> each.held != null && each.held.awaitsApproval(current))
         .findFirst();
   }

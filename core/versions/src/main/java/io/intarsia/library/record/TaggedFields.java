@@ -44,6 +44,15 @@ public record TaggedFields(String json) {
     return new TaggedFields(tree().set(field.key(), Mapping.MAPPER.valueToTree(value)).toString());
   }
 
+  /** These fields, except one. */
+  public TaggedFields without(RecordField<?> field) throws InvalidObjectException {
+    if (isEmpty()) {
+      return this;
+    }
+    ObjectNode rest = tree().without(field.key());
+    return rest.isEmpty() ? NONE : new TaggedFields(rest.toString());
+  }
+
   /** The value of a field, or null if the record lacks it. */
   public <T> @Nullable T get(RecordField<T> field) throws InvalidObjectException {
     JsonNode value = isEmpty() ? null : tree().get(field.key());

@@ -7,6 +7,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.error.InvalidObjectException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public record HoldReason(Cause cause, int release) {
       case PATCH -> "patch has made it, and not released it";
       case TRUNCATED -> "its disk is truncated";
       case UNKNOWN_DISK -> "it has no partition table or file system, unlike " + other;
-      case OVERTAKEN -> "the image changed in the meantime, and it lacks the changes of " + other;
+      case OVERTAKEN -> "the image changed in the meantime, and its default is " + other;
       case OUTDATED -> "it lacks the changes of " + other;
       case OTHER_COMMAND -> "it lacks the changes of " + other + ", which another command made";
       case KEPT_OUTDATED -> "it was added with --keep-default, and lacks the changes of " + other;
@@ -86,14 +87,28 @@ public record HoldReason(Cause cause, int release) {
     };
   }
 
-  /** Tells the user who has added a version what happened, and what to do next. */
-  public String explain(ImageReference version) {
+  /**
+   * Tells the user who has added a version what happened, and what to do next. Empty if the command
+   * may still release it, or the user has asked for a candidate as the first version.
+   */
+  public Optional<String> warning(ImageReference version) {
+    return switch (cause) {
+      case PATCH, BOOT_TEST, REBASE -> Optional.empty();
+      default -> Optional.of(explain(version)).filter(_ -> release > 0 || cause == Cause.TRUNCATED);
+    };
+  }
+
+  private String explain(ImageReference version) {
+    if (cause == Cause.KEEP_DEFAULT || cause == Cause.PINNED) {
+      return "'%1$s' still refers to %1$s@%2$d, not to %3$s; run 'intarsia default %3$s' to release that version, or 'intarsia default %1$s newest' to also follow new versions"
+          .formatted(version.name(), release, version);
+    }
     String advice =
         switch (cause) {
           case OUTDATED, KEPT_OUTDATED ->
               "merge them with 'intarsia rebase %1$s --onto %2$s', or release it anyway with"
                   + " --replace or 'intarsia default %1$s'";
-          case OVERTAKEN -> "repeat the command on %2$s@%3$d";
+          case OVERTAKEN -> "repeat the command";
           case OTHER_COMMAND ->
               "to keep them, edit '%2$s' itself, or release it anyway with --replace or 'intarsia"
                   + " default %1$s'";
@@ -103,13 +118,9 @@ public record HoldReason(Cause cause, int release) {
               "carry them over with 'intarsia patch %2$s', or release it anyway with 'intarsia"
                   + " default %1$s'";
           case TRUNCATED -> "if it is complete, release it with 'intarsia default %1$s'";
-          case KEEP_DEFAULT, PINNED ->
-              "run 'intarsia default %1$s' to release that version, or 'intarsia default %2$s"
-                  + " newest' to also follow new versions";
-          case PATCH, BOOT_TEST, REBASE, SOURCE -> "run 'intarsia default %1$s' to release it";
+          default -> "run 'intarsia default %1$s' to release it";
         };
     return "%s was not made the default, because %s; %s"
-        .formatted(
-            version, text(version.name()), advice.formatted(version, version.name(), release));
+        .formatted(version, text(version.name()), advice.formatted(version, version.name()));
   }
 }

@@ -13,6 +13,7 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -207,8 +208,13 @@ public final class ReleaseRules {
   private boolean follows(VersionAdded added, long number) throws IOException {
     Version other =
         Objects.requireNonNull(catalog.version(new VersionId(added.id().imageId(), number)));
-    return added.id().number() > number
-        && !(added.created().isBefore(other.created()) && added.created().isBefore(author.at()));
+    return follows(added.id(), added.created(), other, author.at());
+  }
+
+  /** Whether a version that arrives now is newer than another one of its image. */
+  public static boolean follows(VersionId id, Instant created, Version other, Instant now) {
+    return id.number() > other.id().number()
+        && !(created.isBefore(other.created()) && created.isBefore(now));
   }
 
   private List<CatalogChange> undelete(VersionId id, CatalogChange change) throws IOException {

@@ -2,9 +2,6 @@ package io.intarsia.maintain.edit;
 
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.ConcurrentVersions;
-import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.progress.Progress;
@@ -40,12 +37,7 @@ public final class EditImage {
   /** Checks each new version, and may make it the default. */
   @FunctionalInterface
   public interface Gate {
-    /**
-     * Returns false if it rejected the version, which it has then reported to the user.
-     *
-     * @param conflict see {@link ConcurrentVersions#conflict}
-     */
-    boolean admit(CheckInResult result, @Nullable String conflict) throws IOException;
+    void admit(CheckInResult result) throws IOException;
   }
 
   public EditImage(Systems systems, Consumer<String> notes, Gate gate) {
@@ -67,23 +59,17 @@ public final class EditImage {
     NextVersion next =
         NextVersion.begin(
             library, images, target == null ? library.show(image).summary().image() : target);
-    DefaultVersion defaultVersion = new DefaultVersion(library);
-    defaultVersion.beforeWorkOn(image).forEach(notes);
+    if (image.equals(new ImageReference(next.image(), null))) {
+      next.requireNoWaitingCandidate();
+    }
     CheckInResult result =
         request.access() == EditRequest.Access.DISKS
             ? new UnmountedEdit(next, library.show(image), request).run(progress)
             : editMounted(image, next, request, progress);
     if (result != null) {
-      result.notes().forEach(notes);
+      result.warnings().forEach(notes);
       new NewIdentity(library).warnings(result).forEach(notes);
-      if (request.target() != null) {
-        ReplacementWarnings.warnings(
-                library, result.image(), result.version(), ReplacementWarnings::ofOtherImage)
-            .forEach(notes);
-      }
-      if (gate.admit(result, next.concurrent().conflict(result))) {
-        defaultVersion.after(result).forEach(notes);
-      }
+      gate.admit(result);
     }
     return result;
   }
@@ -106,7 +92,7 @@ public final class EditImage {
         return null;
       }
       guard.requireStillBootable();
-      return next.commit(live, request.commit(), progress);
+      return next.commit(live, request.commit(image), progress);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.intarsia.maintain.edit;
 
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param part the place to mount alone, as {@code show} lists it; null for the whole system
  * @param target the image to add the version to; null for the image that is edited
  * @param message for the version; null to describe the changes
- * @param keepDefault whether to keep the current default version
+ * @param release whether to hold the version back, or to replace the current release
  * @param keepsHostKeys whether new SSH host keys stay in the image
  * @param redirectsOutput whether to redirect the command's standard output to standard error
  */
@@ -30,7 +32,7 @@ public record EditRequest(
     @Nullable String part,
     @Nullable String target,
     @Nullable String message,
-    boolean keepDefault,
+    ReleaseRequest release,
     boolean keepsHostKeys,
     boolean redirectsOutput) {
   public EditRequest {
@@ -54,8 +56,20 @@ public record EditRequest(
     }
   }
 
-  CommitRequest commit() {
-    return new CommitRequest(target, messageOrCommand(), null, keepDefault);
+  boolean keepDefault() {
+    return release.hold() != null;
+  }
+
+  CommitRequest commit(ImageReference edited) {
+    return new CommitRequest(target, messageOrCommand(), null, keepDefault())
+        .withRelease(releaseOf(edited));
+  }
+
+  /** An edit of another image builds its target afresh. */
+  ReleaseRequest releaseOf(ImageReference edited) {
+    return target == null || target.equals(edited.name())
+        ? release
+        : release.withRecipe(description());
   }
 
   /**
@@ -72,15 +86,16 @@ public record EditRequest(
         part,
         target,
         messageOrCommand(),
-        keepDefault,
+        release,
         keepsHostKeys,
         redirectsOutput);
   }
 
   String messageOrCommand() {
-    if (message != null) {
-      return message;
-    }
+    return message == null ? description() : message;
+  }
+
+  private String description() {
     List<String> steps = new ArrayList<>();
     if (size != null) {
       steps.add(size.description());

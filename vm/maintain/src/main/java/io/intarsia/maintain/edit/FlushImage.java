@@ -25,6 +25,7 @@ public record FlushImage(LiveImages images, Path disks, Consumer<CheckInResult> 
     }
     if (result != null) {
       onCommit.accept(result);
+      result.requireNotRefused();
       return result.image() + "@" + result.version();
     }
     String base = images.find(live).base();

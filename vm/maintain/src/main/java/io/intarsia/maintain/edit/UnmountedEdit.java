@@ -73,7 +73,7 @@ final class UnmountedEdit {
       return null;
     }
     if (disks.size() == 1) {
-      return next.commit(clones.getFirst(), request.commit(), progress);
+      return next.commit(clones.getFirst(), request.commit(version), progress);
     }
     List<GivenMachine.Disk> changed = new ArrayList<>();
     for (int i = 0; i < disks.size(); i++) {
@@ -90,7 +90,8 @@ final class UnmountedEdit {
             .derivedFrom(version)
             .message(request.messageOrCommand())
             .keepDefault(request.keepDefault())
-            .newestSeen(next.concurrent().newestSeen())
+            .release(request.releaseOf(version).withDefaultSeen(next.defaultSeen()))
+            .newestSeen(next.newestSeen())
             .trust(base.knownTrust())
             .build();
     // No attachments: with a backup's metadata, the next incremental backup would build on the

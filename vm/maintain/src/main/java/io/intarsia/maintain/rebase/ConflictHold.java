@@ -22,26 +22,20 @@ import org.jspecify.annotations.Nullable;
 record ConflictHold(NextVersion next, boolean releases) {
   static ConflictHold begin(NextVersion next, RebaseRequest request) throws IOException {
     return new ConflictHold(
-        next, !request.keepDefault() && next.library().releases().holdDefault(next.image()));
+        next, request.hold() == null && next.library().releases().holdDefault(next.image()));
   }
 
-  /**
-   * Records the open conflicts, or ends the hold. Takes and returns {@link RebaseResult#overtaken}.
-   */
-  @Nullable String settle(
-      CheckInResult created,
-      List<Conflict> conflicts,
-      boolean undoesRollback,
-      @Nullable String overtaken)
+  /** Records the open conflicts, or ends the hold. Returns {@link RebaseResult#overtaken}. */
+  @Nullable String settle(CheckInResult created, List<Conflict> conflicts, boolean undoesRollback)
       throws IOException {
     ReleaseService service = next.library().releases();
     ImageReference version = new ImageReference(created.image(), created.version());
     List<String> open = Conflict.openPaths(conflicts);
-    Integer from = next.concurrent().defaultSeen();
+    int from = next.defaultSeen();
     if (!open.isEmpty()) {
       service.record(
           version, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
-    } else if (releases && !undoesRollback && overtaken == null && from != null) {
+    } else if (releases && !undoesRollback && !created.isRefused()) {
       String obstacle;
       try {
         obstacle =
@@ -52,6 +46,6 @@ record ConflictHold(NextVersion next, boolean releases) {
       }
       return obstacle == null ? null : version + " was not made the default, because " + obstacle;
     }
-    return overtaken;
+    return null;
   }
 }

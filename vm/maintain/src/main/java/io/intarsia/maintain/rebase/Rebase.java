@@ -2,11 +2,13 @@ package io.intarsia.maintain.rebase;
 
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
@@ -36,7 +38,9 @@ import io.intarsia.maintain.system.HostKeys;
 import io.intarsia.maintain.system.OpenSystem;
 import io.intarsia.maintain.system.Systems;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,10 +139,9 @@ public final class Rebase {
               : account.check(new ImageReference(version.image(), version.version()), warn);
       List<String> withdrawn = rollbacks == null ? List.of() : outcome.undone(rollbacks);
       String overtaken =
-          next == null || version == null ? null : next.concurrent().conflict(version);
-      if (version != null && outcome.hold != null) {
-        overtaken = outcome.hold.settle(version, conflicts, !withdrawn.isEmpty(), overtaken);
-      }
+          version == null || outcome.hold == null
+              ? null
+              : outcome.hold.settle(version, conflicts, !withdrawn.isEmpty());
       return new RebaseResult(
           ours.toString(),
           mergeBase.toString(),
@@ -246,7 +249,10 @@ public final class Rebase {
                   message == null ? ours + " rebased onto " + trees.theirs() : message,
                   trees.theirs(),
                   /* keepDefault= */ true)
-              .withPatchStep(request.patchStep());
+              .withPatchStep(request.patchStep())
+              .withRelease(
+                  ReleaseRequest.of(
+                      Objects.requireNonNullElse(request.hold(), HoldReason.Cause.REBASE), false));
       return new Outcome(next.commit(live, commit, progress), packages, hold);
     }
   }
@@ -279,11 +285,26 @@ public final class Rebase {
     return new ImageReference(summary.image(), summary.version());
   }
 
+  /** Within one image, only an ancestor that both versions have can be the base of a merge. */
+  private List<Ancestor> ancestors(ImageReference image, ImageReference base) throws IOException {
+    List<Ancestor> ancestors = new ArrayList<>(library.ancestors(image));
+    if (image.name().equals(base.name())) {
+      List<Ancestor> ofBase = library.ancestors(base);
+      for (VersionSummary each : library.versions(image.name())) {
+        Ancestor candidate = new Ancestor(each.image(), each.version(), false);
+        if (each.held() != null && !each.reference().equals(base) && !ofBase.contains(candidate)) {
+          ancestors.remove(candidate);
+        }
+      }
+    }
+    return ancestors;
+  }
+
   /** The version of the base image from which the image was derived. */
   private ImageReference mergeBase(ImageReference image, ImageReference base, Progress progress)
       throws IOException {
     boolean wasRemoved = false;
-    for (Ancestor ancestor : library.ancestors(image)) {
+    for (Ancestor ancestor : ancestors(image, base)) {
       if (ancestor.image().equals(base.name()) && !ancestor.removed()) {
         Integer onto = base.version();
         if (onto != null && onto < ancestor.version()) {

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.rebase;
 
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.maintain.rebase.merge.Conflict;
 import io.intarsia.maintain.rebase.packages.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resolution how to resolve conflicts; null to report them and keep the image's files
  * @param command the shell command for {@link Conflict.Resolution#COMMAND}; otherwise null
- * @param keepDefault whether to keep the current default version
+ * @param hold why the version is to stay a candidate; null to release it
  * @param online whether the package manager may also use the image's own sources
  * @param allowsRemovals whether manually installed packages may be removed
  * @param patchStep is stored with the version; null unless {@code patch} asks for it
@@ -19,7 +20,7 @@ public record RebaseRequest(
     Conflict.@Nullable Resolution resolution,
     @Nullable String command,
     @Nullable String message,
-    boolean keepDefault,
+    HoldReason.@Nullable Cause hold,
     boolean dryRun,
     boolean online,
     boolean allowsRemovals,
@@ -29,11 +30,11 @@ public record RebaseRequest(
       Conflict.@Nullable Resolution resolution,
       @Nullable String command,
       @Nullable String message,
-      boolean keepDefault,
+      HoldReason.@Nullable Cause hold,
       boolean dryRun,
       boolean online,
       boolean allowsRemovals) {
-    this(resolution, command, message, keepDefault, dryRun, online, allowsRemovals, null);
+    this(resolution, command, message, hold, dryRun, online, allowsRemovals, null);
   }
 
   UpgradeOptions upgradeOptions() {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param merged the text files in which both sides changed separate lines, as raw paths
  * @param withdrawn the packages or the base that it brings back after a rollback; the version is
  *     then not released
- * @param overtaken see {@link io.intarsia.library.defaults.ConcurrentVersions#conflict}
+ * @param overtaken why the version could not be released after its checks; null if nothing came in
+ *     between
  * @param gaps the changes of the base that were left out, other than conflicts in files
  */
 public record RebaseResult(

@@ -12,9 +12,8 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.Failure;
@@ -145,18 +144,15 @@ public final class RefreshCommand extends LibraryCommand {
       throws IOException {
     String image = last.version().image();
     CheckInResult result =
-        UrlCheckIn.refresh(program, library, last, trusted, keepDefault.get(), force.get());
+        UrlCheckIn.refresh(
+            program,
+            library,
+            last,
+            trusted,
+            keepDefault.get() ? HoldReason.Cause.KEEP_DEFAULT : null,
+            force.get());
     if (result != null) {
-      result.notes().forEach(program::note);
-      new DefaultVersion(library).after(result).forEach(program::note);
-      if (!last.isNewest()) {
-        String note =
-            "%s@%s is a fresh download and does not include the changes made after %s"
-                .formatted(image, result.version(), last.reference());
-        ReplacementWarnings.warnings(
-                library, image, result.version(), each -> note + each.wayBack())
-            .forEach(program::note);
-      }
+      result.warnings().forEach(program::note);
     }
     if (!program.json()) {
       try (TextOutput text = report()) {
@@ -166,6 +162,9 @@ public final class RefreshCommand extends LibraryCommand {
           CheckInReport.text(text, result);
         }
       }
+    }
+    if (result != null) {
+      result.requireNotRefused();
     }
     return result == null
         ? new RefreshedJson(image, "unchanged", (long) last.version().version(), null, List.of())

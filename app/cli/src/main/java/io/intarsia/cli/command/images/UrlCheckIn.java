@@ -6,12 +6,11 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.plan.Junk;
-import io.intarsia.library.defaults.ReplacementWarnings;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.view.VersionDetails;
-import io.intarsia.maintain.patch.ImageHistory;
 import io.intarsia.remote.client.Scratch;
 import io.intarsia.remote.download.DownloadedImage;
 import io.intarsia.remote.download.Origin;
@@ -42,15 +41,13 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
 
   /** Stores the image. The request names no file. */
   CheckInResult run(Source source, CheckInRequest request) throws IOException {
-    CheckInResult result = Objects.requireNonNull(run(source, request, null, null));
-    ReplacementWarnings.warnings(library, result.image(), result.version(), this::displacedChanges)
-        .forEach(program::note);
-    return result;
+    return Objects.requireNonNull(run(source, request, null, null));
   }
 
   /**
    * Downloads an image again. Returns null if it is unchanged.
    *
+   * @param hold why the download is to be a candidate; null to release it
    * @param force whether to store it even if it is no plausible successor
    */
   public static @Nullable CheckInResult refresh(
@@ -58,7 +55,7 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
       LibraryServices library,
       LastDownload last,
       Source trusted,
-      boolean keepDefault,
+      HoldReason.@Nullable Cause hold,
       boolean force)
       throws IOException {
     String image = last.version().image();
@@ -66,27 +63,19 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
     Source source = upstream == null ? trusted : Upstreams.read(program).follow(upstream, image);
     if (upstream != null && last.origin().source().keyring() != null && source.keyring() == null) {
       throw new LibraryException(
-          ("%s was verified by a signature, but the upstream image '%s' no longer has a keyring; restore it in"
-                  + " upstreams.toml, or accept unsigned releases with 'intarsia checkin --upstream %s %s'")
+          ("%s was verified by a signature, but the upstream image '%s' no longer has a keyring;"
+               + " restore it in upstreams.toml, or accept unsigned releases with 'intarsia checkin"
+               + " --upstream %s %s'")
               .formatted(last.reference(), upstream, upstream, image));
     }
     return new UrlCheckIn(program, library, upstream)
         .run(
             source,
-            request(null, image, last.origin(), null, null, keepDefault),
+            request(null, image, last.origin(), null, null, hold != null).toBuilder()
+                .release(ReleaseRequest.of(hold, false).withRecipe(ReleaseRequest.DOWNLOAD))
+                .build(),
             last.origin(),
             force ? null : last);
-  }
-
-  /** Null if the download follows another one, of the same upstream image if both name one. */
-  private @Nullable String displacedChanges(ReplacementWarnings replacement) throws IOException {
-    Origin before = Origin.of(library.show(replacement.previous()).notes());
-    if (before == null) {
-      return replacement.freshDownload();
-    }
-    return upstream == null || before.upstream() == null || upstream.equals(before.upstream())
-        ? null
-        : replacement.unrelated();
   }
 
   /**
@@ -117,10 +106,9 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
         Origin origin = fetch(download, known, previous, options(request));
         // A verified file need not be downloaded again if its check-in fails.
         isWorthKeeping = origin != null && origin.isVerified();
-        CheckInRequest effective =
-            origin == null || known == null ? request : sparingChanges(request);
+
         CheckInResult result =
-            origin == null ? null : store(download.file(), scratch, effective, origin, previous);
+            origin == null ? null : store(download.file(), scratch, request, origin, previous);
         isWorthKeeping = false;
         return result == null || origin == null ? null : trust(result, origin, source);
       } finally {
@@ -129,20 +117,6 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
         }
       }
     }
-  }
-
-  /** Holds a refreshed download back if the default version has changes that it would displace. */
-  private CheckInRequest sparingChanges(CheckInRequest request) throws IOException {
-    if (request.keepDefault()) {
-      return request;
-    }
-    VersionSummary current = library.show(new ImageReference(request.name(), null)).summary();
-    VersionSummary start = ImageHistory.beforeUpdates(library, current);
-    if (start.removed() == null && Origin.of(library.show(start.reference()).notes()) != null) {
-      return request;
-    }
-    library.releases().holdDefault(request.name()); // so that the pin is not a user's
-    return request.withKeepDefault(true);
   }
 
   private @Nullable Origin fetch(
@@ -208,12 +182,15 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
       }
       return library.checkIn(
           request(
-              file,
-              request.name(),
-              origin,
-              request.derivedFrom(),
-              request.message(),
-              request.keepDefault()),
+                  file,
+                  request.name(),
+                  origin,
+                  request.derivedFrom(),
+                  request.message(),
+                  request.keepDefault())
+              .toBuilder()
+              .release(request.release())
+              .build(),
           program.progress());
     } catch (IOException e) {
       String message = String.valueOf(e.getMessage());

@@ -23,7 +23,6 @@ import io.intarsia.fuse.library.LibraryFolder;
 import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -232,15 +231,12 @@ public final class MountCommand extends LibraryCommand {
               version -> unexamined(library).of(version).withoutMounts().warn(),
               effectiveId("uid"),
               effectiveId("gid"));
-      DefaultVersion defaults = new DefaultVersion(library);
+
       FlushImage flush =
           new FlushImage(
               live,
               directory.resolve("live"),
-              created -> {
-                created.notes().forEach(program::note);
-                defaults.afterCommit(created).forEach(program::note);
-              });
+              created -> created.warnings().forEach(program::note));
       FuseNode top = what == null ? folder.all(live, flush::run) : files(library, folder, what);
       Set<MountFlag> flags = flags(UNTRUSTED);
       if (what != null) {

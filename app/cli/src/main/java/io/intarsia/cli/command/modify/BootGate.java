@@ -15,6 +15,7 @@ import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.status.ReleaseService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class BootGate {
   static final String OPTION = "--test-boot";
   static final String HELP =
-      "Make the new version the default only if it passes 'intarsia test-boot'. If the test fails, the new version"
-          + " stays in the store for inspection, and the exit status is 1.";
+      "Make the new version the default only if it passes 'intarsia test-boot'. If the test fails,"
+          + " the new version stays in the store for inspection, and the exit status is 1.";
 
   private final Intarsia program;
   private final LibraryServices library;
@@ -47,25 +48,29 @@ final class BootGate {
     }
   }
 
-  /** Whether the commit must leave the default version as it is. */
-  boolean pinsDefault() {
-    return enabled || keepDefault;
+  /** Why the commit must leave the default version as it is; null if it need not. */
+  HoldReason.@Nullable Cause hold() {
+    if (keepDefault) {
+      return HoldReason.Cause.KEEP_DEFAULT;
+    }
+    return enabled ? HoldReason.Cause.BOOT_TEST : null;
   }
 
-  /**
-   * Tests a new version if that was requested. Returns false if it must not become the default.
-   *
-   * @param conflict if not null, why the version has not become the default
-   */
-  boolean admit(CheckInResult created, @Nullable String conflict) throws IOException {
-    boolean isAdmitted = conflict == null ? !enabled || test(created) : refuse(conflict);
+  /** Tests a new version if that was requested, and then releases it. */
+  void admit(CheckInResult created) throws IOException {
+    if (enabled && !created.isRefused()) {
+      test(created);
+    }
     CloudReport.afterChange(library, created.image(), created.version()).ifPresent(program::hint);
-    return isAdmitted;
   }
 
-  private boolean test(CheckInResult created) throws IOException {
+  private void test(CheckInResult created) throws IOException {
     ImageReference version = new ImageReference(created.image(), created.version());
-    int before = library.image(created.image()).defaultVersion();
+    HoldReason held = created.held();
+    int before =
+        held != null && held.release() > 0
+            ? held.release()
+            : library.image(created.image()).defaultVersion();
     program.hint("testing whether " + version + " boots");
     BootResult result;
     var test = new BootTest(library, VmOptions.DEFAULT, BootTest.DEFAULT_TIMEOUT, program::note);
@@ -75,7 +80,8 @@ final class BootGate {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      return reject(version, "could not run: " + e.getMessage());
+      reject(version, "could not run: " + e.getMessage());
+      return;
     }
     Path log = BootArtifacts.save(program, result, null).consoleLog();
     VersionStatus tested = VersionStatus.of(result.summary());
@@ -85,15 +91,18 @@ final class BootGate {
       library
           .releases()
           .record(version, tested.with(VersionStatus.of(ReleaseState.REJECTED, reason)));
-      return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
+      reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
+      return;
     }
     library.releases().record(version, tested);
     program.hint(version + " boots: " + result.reason());
-    return keepDefault || release(created, before);
+    if (!keepDefault) {
+      release(created, before);
+    }
   }
 
   /** A test takes minutes, and must not undo a release or a rollback that happened during it. */
-  private boolean release(CheckInResult created, int defaultBefore) throws IOException {
+  private void release(CheckInResult created, int defaultBefore) throws IOException {
     String image = created.image();
     ImageReference version = new ImageReference(image, created.version());
     try {
@@ -104,13 +113,14 @@ final class BootGate {
                   new ReleaseService.Release(
                       version, ReleaseState.CANDIDATE, defaultBefore, null, true));
       if (obstacle != null) {
-        return refuse(
-            version + " was not made the default, because " + obstacle + "; repeat the command");
+        refuse(version + " was not made the default, because " + obstacle + "; repeat the command");
+        return;
       }
     } catch (NotAllowedException e) {
-      return refuse(
+      refuse(
           "%1$s@%2$d was not made the default: %3$s; run 'intarsia default %1$s@%2$d' with a --release token"
               .formatted(image, created.version(), e.getMessage()));
+      return;
     }
     int newest = library.versions(image).getLast().version();
     if (newest != created.version()) {
@@ -118,17 +128,15 @@ final class BootGate {
           "'%1$s' stays pinned to %1$s@%2$d, because %1$s@%3$d was added during the test and may lack its changes"
               .formatted(image, created.version(), newest));
     }
-    return true;
   }
 
-  private boolean reject(ImageReference version, String why) {
-    return refuse(version + " was not made the default, because its boot test " + why);
+  private void reject(ImageReference version, String why) {
+    refuse(version + " was not made the default, because its boot test " + why);
   }
 
-  private boolean refuse(String message) {
+  void refuse(String message) {
     program.note(message);
     status = ExitStatus.FAILED;
-    return false;
   }
 
   /** Combines the command's own exit status with the results of the tests. */

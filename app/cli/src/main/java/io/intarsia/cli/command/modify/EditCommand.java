@@ -13,6 +13,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -84,8 +85,8 @@ public final class EditCommand extends DiskServingCommand {
           "NAME",
           Converters::name,
           "Store the result as a version of the image NAME, which is created if necessary. The"
-              + " edited image becomes its base image and stays unchanged. The new version does not"
-              + " include NAME's earlier changes; to keep them, edit NAME itself.");
+              + " edited image becomes its base image and stays unchanged. If another command has"
+              + " made NAME, the result is only a candidate, because it lacks those changes.");
   private final Argument<String> message =
       option(
           "--message",
@@ -93,6 +94,7 @@ public final class EditCommand extends DiskServingCommand {
           "A message to store with the version. Default: the name of the program, and a hash of the"
               + " command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> replace = replaceFlag();
   private final Argument<Boolean> keepHostKeys = flag(BackendArguments.keepHostKeys());
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all =
@@ -116,7 +118,7 @@ public final class EditCommand extends DiskServingCommand {
         "Change an image without booting it, and store the result.",
         "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails,"
             + " the image is left unchanged.",
-        "If the image gains a version or its default changes meanwhile, the result does not become"
+        "If the image's default changes meanwhile, the result does not become"
             + " the default, and the exit status is 1. With a server as the store, COMMAND runs on"
             + " this host, and only the changes are sent.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the"
@@ -263,13 +265,15 @@ public final class EditCommand extends DiskServingCommand {
         new EditRequest(
             size.orNull(),
             command(),
-            message.isAbsent() ? CommandLabel.inBackground(command(), variables()) : () -> "",
+            message.isAbsent() || !target.isAbsent()
+                ? CommandLabel.inBackground(command(), variables())
+                : () -> "",
             logins(),
             access(),
             part.orNull(),
             target.orNull(),
             message.orNull(),
-            gate.pinsDefault(),
+            ReleaseRequest.of(gate.hold(), replace.get()),
             keepHostKeys.get(),
             program.json());
     try (LiveImages images = new LiveImages(library)) {

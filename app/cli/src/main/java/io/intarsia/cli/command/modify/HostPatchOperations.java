@@ -24,6 +24,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.patch.PatchOperations;
@@ -128,7 +129,8 @@ final class HostPatchOperations implements PatchOperations {
     Source source = last == null ? null : trustedSource(last);
     if (last != null && source != null) {
       program.hint("checking the upstream of " + image);
-      CheckInResult result = UrlCheckIn.refresh(program, library, last, source, true, false);
+      CheckInResult result =
+          UrlCheckIn.refresh(program, library, last, source, HoldReason.Cause.PATCH, false);
       if (result != null) {
         result.notes().forEach(program::note);
       }
@@ -195,7 +197,7 @@ final class HostPatchOperations implements PatchOperations {
             null,
             null,
             null,
-            /* keepDefault= */ true,
+            HoldReason.Cause.PATCH,
             /* dryRun= */ false,
             online,
             /* allowsRemovals= */ false,

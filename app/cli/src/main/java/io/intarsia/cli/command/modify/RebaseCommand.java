@@ -10,7 +10,6 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ShortList;
 import io.intarsia.live.LiveImages;
@@ -76,7 +75,7 @@ public final class RebaseCommand extends DiskServingCommand {
             + " --theirs or --resolve. If the image keeps a package that it does not hold, or a"
             + " boot loader, instead of the base's, the version is released, and the exit status is"
             + " 5.",
-        "If the rebase undoes a rollback, or the image gains a version or its default changes"
+        "If the rebase undoes a rollback, or the image's default changes"
             + " meanwhile, the result does not become the default, and the exit status is 1. With a"
             + " server as the store, the rebase runs on this host, and only the changes are sent.");
     runsPrograms();
@@ -127,30 +126,31 @@ public final class RebaseCommand extends DiskServingCommand {
             resolution(),
             command.orNull(),
             message.orNull(),
-            gate.pinsDefault(),
+            gate.hold(),
             dryRun.get(),
             online.get(),
             allowRemovals.get());
-    DefaultVersion defaults = new DefaultVersion(library);
+
     try (LiveImages images = new LiveImages(library);
         PackageCache cache =
             new PackageCache(derivedFrom.isAbsent() ? null : BackendArguments.temporary(program))) {
       Systems systems = systems(library, images).withCache(cache);
       return gate.status(
           derivedFrom.isAbsent()
-              ? runOne(library, new Rebase(systems), request, defaults, gate)
-              : runAll(
-                  library, new DerivedImages(systems, keepDefault.get()), request, defaults, gate));
+              ? runOne(library, new Rebase(systems), request, gate)
+              : runAll(library, new DerivedImages(systems, keepDefault.get()), request, gate));
     }
   }
 
-  private void settleDefault(DefaultVersion defaults, BootGate gate, @Nullable RebaseResult result)
-      throws IOException {
+  private void settleDefault(BootGate gate, @Nullable RebaseResult result) throws IOException {
     CheckInResult version = result == null ? null : result.version();
     if (result != null && version != null) {
-      version.notes().forEach(program::note);
-      if (gate.admit(version, obstacle(result, version))) {
-        defaults.after(version).forEach(program::note);
+      version.warnings().forEach(program::note);
+      String obstacle = obstacle(result, version);
+      if (obstacle == null) {
+        gate.admit(version);
+      } else {
+        gate.refuse(obstacle);
       }
     }
   }
@@ -167,19 +167,14 @@ public final class RebaseCommand extends DiskServingCommand {
         .formatted(version.image(), version.version());
   }
 
-  private int runOne(
-      LibraryServices library,
-      Rebase rebase,
-      RebaseRequest request,
-      DefaultVersion defaults,
-      BootGate gate)
+  private int runOne(LibraryServices library, Rebase rebase, RebaseRequest request, BootGate gate)
       throws IOException {
-    defaults.beforeWorkOn(image.get()).forEach(program::note);
+
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
     warn(library, result);
     printReport(
         isRoutine(result), () -> RebaseJson.of(result), text -> RebaseReport.text(text, result));
-    settleDefault(defaults, gate, result);
+    settleDefault(gate, result);
     return status(result);
   }
 
@@ -211,11 +206,7 @@ public final class RebaseCommand extends DiskServingCommand {
   }
 
   private int runAll(
-      LibraryServices library,
-      DerivedImages derived,
-      RebaseRequest request,
-      DefaultVersion defaults,
-      BootGate gate)
+      LibraryServices library, DerivedImages derived, RebaseRequest request, BootGate gate)
       throws IOException {
     int[] worst = {ExitStatus.DONE};
     try (JsonOutput json = json();
@@ -240,7 +231,7 @@ public final class RebaseCommand extends DiskServingCommand {
             } else if (!program.isQuiet() || !isRoutine(result)) {
               RebaseReport.text(text, result);
             }
-            settleDefault(defaults, gate, result);
+            settleDefault(gate, result);
           });
       if (program.json()) {
         json.endArray();

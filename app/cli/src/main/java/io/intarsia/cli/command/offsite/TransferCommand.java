@@ -23,8 +23,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.DecryptedCopies;
-import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.defaults.ReplacementWarnings;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ImageSummary;
@@ -32,6 +31,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.LocalPath;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.transfer.PushAll;
 import io.intarsia.library.transfer.PushResult;
@@ -75,6 +75,7 @@ public final class TransferCommand extends LibraryCommand {
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> replace = replaceFlag();
   private final Argument<Path> otherKeyFile;
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
@@ -194,6 +195,9 @@ public final class TransferCommand extends LibraryCommand {
     refuseIf(
         keepDefault.get() && (all.get() || backups.get()),
         "--keep-default requires a single version to copy");
+    refuseIf(
+        replace.get() && (all.get() || backups.get()),
+        "--replace requires a single version to copy");
   }
 
   @Override
@@ -274,20 +278,16 @@ public final class TransferCommand extends LibraryCommand {
       } else {
         ImageReference version = Converters.image(words.get().getFirst());
         PushVersion transfer =
-            new PushVersion(from, to, progress, rate).keepingDefault(keepDefault.get());
+            new PushVersion(from, to, progress, rate)
+                .keepingDefault(keepDefault.get())
+                .releasing(ReleaseRequest.of(null, replace.get()));
         results.add(Retries.whileBroken(() -> transfer.run(version, as.orNull())));
-        if (isPush) {
-          new MissedUpdate(library, other)
-              .warning(version, results.getLast().received())
-              .ifPresent(note -> program.note("in " + store + ": " + note));
-        } else if (version.version() == null) {
-          Received copy = results.getLast().received();
-          new DefaultVersion(library)
-              .afterPullOfDefault(copy.name(), copy.version())
-              .ifPresent(program::note);
-        }
+        status = explainHold(results.getLast().received());
       }
-      noteDefaults(results, isPush ? other : library);
+      ArrivalOrder.warnings(
+              isPush ? other : library, results.stream().map(PushResult::received).toList())
+          .forEach(this::noteOfReceiver);
+
     } finally {
       if (ServerAddress.parse(store) == null && MirrorAddress.parse(store) == null) {
         DirectoryOwner.giveAll(directory(store));
@@ -329,22 +329,19 @@ public final class TransferCommand extends LibraryCommand {
     }
   }
 
-  private void noteDefaults(List<PushResult> results, LibraryServices receiver) {
-    List<ImageReference> added =
-        results.stream()
-            .map(PushResult::received)
-            .filter(Received::added)
-            .map(received -> new ImageReference(received.name(), received.version()))
-            .toList();
-    String where = isPush ? "in " + words.get().getLast() + ": " : "";
-    for (Received each : results.stream().map(PushResult::received).toList()) {
-      if (each.added() && !as.isAbsent()) {
-        ReplacementWarnings.warnings(
-                receiver, each.name(), each.version(), ReplacementWarnings::ofOtherImage)
-            .forEach(note -> program.note(where + note));
-      }
+  /** Returns the exit status. */
+  private int explainHold(Received copy) {
+    HoldReason held = copy.held();
+    if (held == null) {
+      return ExitStatus.DONE;
     }
-    new DefaultVersion(receiver).afterTransfer(added).forEach(note -> program.note(where + note));
+
+    held.warning(new ImageReference(copy.name(), copy.version())).ifPresent(this::noteOfReceiver);
+    return held.isFailure() ? ExitStatus.FAILED : ExitStatus.DONE;
+  }
+
+  private void noteOfReceiver(String note) {
+    program.note((isPush ? "in " + words.get().getLast() + ": " : "") + note);
   }
 
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */

@@ -10,7 +10,6 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,8 @@ public final class CommitFileCommand extends CommitCommand {
   public CommitFileCommand(Intarsia program) {
     super(program);
     examples(
-        "intarsia commit /srv/images/vm1.raw web  # Commit a disk file, after 'intarsia mount --live /srv/images'",
+        "intarsia commit /srv/images/vm1.raw web  # Commit a disk file, after 'intarsia mount"
+            + " --live /srv/images'",
         "intarsia commit /srv/images  # Take a checkpoint of that whole directory");
   }
 
@@ -82,8 +82,8 @@ public final class CommitFileCommand extends CommitCommand {
             .withKeepDefault(keepDefault.get());
     CheckInResult result =
         DirectoryFile.of(live.get()).commit(library, request, program.progress());
-    result.notes().forEach(program::note);
-    new DefaultVersion(library).after(result).forEach(program::note);
+    result.warnings().forEach(program::note);
+
     printVersion(result);
     return ExitStatus.of(result);
   }

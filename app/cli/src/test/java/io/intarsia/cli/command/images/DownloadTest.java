@@ -232,7 +232,8 @@ class DownloadTest {
     Path edited = Files.write(home.resolve("edited"), disk(3));
     Run.good(home, "checkin", edited.toString(), "a");
     mirror.put("/disk.img", disk(2));
-    assertThat(Run.good(home, "refresh", "a").err()).contains("still refers to a@2");
+    assertThat(Run.good(home, "refresh", "a").err())
+        .contains("a@3 was not made the default", "changes of a@2");
     assertThat(Run.json(home, "show", "a").get("version").asInt()).isEqualTo(2);
     Run.good(home, "checkin", edited.toString(), "a");
     assertThat(Run.json(home, "show", "a").get("version").asInt()).as("no pin").isEqualTo(4);

@@ -245,14 +245,11 @@ class UpstreamTest {
   }
 
   @Test
-  void warnsIfADownloadReplacesChangesOrAnotherUpstream() throws Exception {
-    Files.writeString(userFile(), publish("one", "one", 1) + publish("two", "two", 2));
+  void aDownloadThatTheUserChecksInIsReleased() throws Exception {
+    Files.writeString(userFile(), publish("one", "one", 1));
     Run.good(home, "checkin", Files.write(home.resolve("disk"), disk(3)).toString(), "a");
-    assertThat(Run.good(home, "checkin", "--upstream", "one", "a").err())
-        .contains("does not include the changes in a@1", "'intarsia default a@1'");
-    assertThat(Run.json(home, "checkin", "--upstream", "one", "a").has("warnings")).isFalse();
-    assertThat(Run.good(home, "checkin", "--upstream", "two", "a").err())
-        .contains("a@4 is unrelated to a@3");
+    Run.good(home, "checkin", "--upstream", "one", "a");
+    assertThat(Run.json(home, "show", "a").get("version").asInt()).isEqualTo(2);
   }
 
   @Test

@@ -88,15 +88,14 @@ class EditSafeguardsTest {
     return new Run(status, new byte[0], err.toString(UTF_8));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"starting from", "testing whether"})
-  void aBootTestDoesNotUndoARollback(String cue) throws Exception {
+  @Test
+  void aBootTestDoesNotUndoARollback() throws Exception {
     start(Setting.PLAIN);
     store.prepare("edit web -- touch bad");
-    store.prepare("edit web --keep-default -- touch unreleased");
-    Run run = interleave("edit web --test-boot -- touch fix", cue, "default web@1");
+
+    Run run = interleave("edit web --test-boot -- touch fix", "testing whether", "default web@1");
     assertThat(run.status()).as(run.err()).isEqualTo(1);
-    assertThat(run.err()).contains("web@4 was not made the default", "from web@2 to web@1");
+    assertThat(run.err()).contains("web@3 was not made the default", "from web@2 to web@1");
     assertThat(store.prepare("ls web:/")).doesNotContain("bad");
   }
 

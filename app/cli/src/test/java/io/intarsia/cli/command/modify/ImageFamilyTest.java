@@ -2,7 +2,6 @@ package io.intarsia.cli.command.modify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.cli.DiskScript;
@@ -12,7 +11,6 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,15 +55,6 @@ class ImageFamilyTest {
 
   private Library open() throws IOException {
     return Libraries.open(home.resolve(".intarsia"));
-  }
-
-  private String writeAndCommit(String words) throws IOException {
-    try (Library library = open();
-        LiveImages images = new LiveImages(library);
-        WritableDisk disk = images.open("vm")) {
-      disk.write(0, new byte[] {(byte) random.nextInt()}, 0, 1);
-    }
-    return warnings("commit " + words);
   }
 
   @ParameterizedTest
@@ -141,45 +130,6 @@ class ImageFamilyTest {
   }
 
   @Test
-  void commitWarnsOnceIfAVmBecomesTheDefaultOfItsOrigin() throws IOException {
-    Run.good(home, "clone", "base", "vm");
-    assertThat(writeAndCommit("vm base"))
-        .contains("is now its default", "'intarsia default base@2'");
-    assertThat(writeAndCommit("vm")).isEmpty();
-    assertThat(writeAndCommit("vm mine")).isEmpty();
-    assertThat(writeAndCommit("vm")).isEmpty();
-    assertThat(writeAndCommit("vm base")).contains("is now its default");
-  }
-
-  @Test
-  void commitWithKeepDefaultDoesNotWarnOfANewDefault() throws IOException {
-    Run.good(home, "clone", "base", "vm");
-    assertThat(writeAndCommit("vm base --keep-default")).doesNotContain("is now its default");
-  }
-
-  @Test
-  void commitWarnsIfItReplacesAnotherImage() throws IOException {
-    checkIn("other");
-    Run.good(home, "clone", "base", "vm");
-    assertThat(writeAndCommit("vm web"))
-        .contains("does not include the changes in web@1", "'intarsia default web@1'");
-    assertThat(writeAndCommit("vm other")).contains("other@2 is unrelated to other@1");
-    Run.good(home, "discard", "vm");
-    Run.good(home, "clone", "--empty", "--size", "1MiB", "vm");
-    assertThat(writeAndCommit("vm base")).contains("base@3 is unrelated to base@2");
-  }
-
-  @Test
-  void pushWarnsIfItTakesOverAnotherImage() throws IOException {
-    checkIn("other");
-    Path store = home.resolve("second");
-    Run.good(home, "--store", store.toString(), "init");
-    assertThat(warnings("push base@1 " + store + " --as copy")).isEmpty();
-    assertThat(warnings("push base@2 " + store + " --as copy")).isEmpty();
-    assertThat(warnings("push other " + store + " --as copy")).contains("is unrelated to copy@2");
-  }
-
-  @Test
   void anImageWaitsForItsParentAndLearnsOfAWithdrawnBase() throws IOException {
     checkIn("shop --derived-from web");
     assertThat(Run.good(home, "outdated", "shop").text())
@@ -238,26 +188,6 @@ class ImageFamilyTest {
       Run.good(home, "remove", "secret", "--all");
       assertThat(visitor.text("/outdated")).contains("rebase shop --onto base@2");
     }
-  }
-
-  @Test
-  void pushWarnsIfTheDestinationHasAnUpdateThatTheVersionLacks() throws IOException {
-    String team = home.resolve("team").toString();
-    Run.good(home, "--store", team, "init");
-    assertThat(warnings("push web " + team)).isEmpty();
-    checkIn("web --store " + team);
-    checkIn("web");
-    assertThat(warnings("push web " + team))
-        .contains(
-            "web@3 is not based on the previous version, web@2", "intarsia compare web@2 web@3");
-
-    checkIn("web --derived-from base@2"); // as after a rebase
-    assertThat(warnings("push web " + team)).isEmpty();
-    checkIn("web --derived-from web@1");
-    assertThat(warnings("push web " + team)).contains("not based on the previous version, web@4");
-    checkIn("web");
-    Run.good(home, "remove", "web@4");
-    assertThat(warnings("push web " + team)).isEmpty();
   }
 
   @Test

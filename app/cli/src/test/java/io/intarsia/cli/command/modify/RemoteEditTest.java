@@ -130,9 +130,43 @@ class RemoteEditTest {
     startWithTrustedImage(setting);
     Run slow = edit("touch slow", () -> good("edit web -- touch fix"));
     assertThat(slow.status()).isEqualTo(1);
-    assertThat(slow.err()).contains("web@3 was not made the default", "changes of web@2");
+    assertThat(slow.err()).contains("web@3 was not made the default", "its default is web@2");
     assertThat(good("ls web:/")).contains("fix").doesNotContain("slow");
     assertThat(good("ls web@3:/")).contains("slow");
+  }
+
+  @Test
+  void anEditDoesNotUndoARollback() throws Exception {
+    start(Setting.OWNER);
+    good("edit web -- touch bad");
+    Run slow = edit("touch slow", () -> good("default web@1"));
+    assertThat(slow.status()).isEqualTo(1);
+    assertThat(slow.err()).contains("web@3 was not made the default", "its default is web@1");
+  }
+
+  @Test
+  void onlyTheSameCommandRebuildsAnImage() throws Exception {
+    start(Setting.OWNER);
+    good("edit web --as app --message first -- touch app");
+    good("edit web -- touch fix");
+    good("rebase app --onto web");
+    good("edit web --as app --message second -- touch app");
+    assertThat(store.run("edit web --as app --message second -- touch other").status())
+        .isEqualTo(1);
+    assertThat(good("versions app")).contains("3*", "other-command");
+    good("edit web --as app --replace -- touch other");
+    assertThat(good("versions app")).contains("5*");
+  }
+
+  @Test
+  void aRebaseMergesAnOutdatedCandidate() throws Exception {
+    start(Setting.OWNER);
+    edit("touch slow", () -> good("edit web -- touch fix"));
+    good("edit web@3 --keep-default -- touch more");
+    assertThat(store.run("edit web -- touch next").err())
+        .contains("edit web@4 to keep its changes");
+    good("rebase web@4 --onto web");
+    assertThat(good("ls web@5:/")).contains("slow", "more", "fix");
   }
 
   @Test
@@ -178,7 +212,7 @@ class RemoteEditTest {
         during(
             "rebase app --onto web --resolve sh\t~/resolve", () -> good("edit app -- touch fix"));
     assertThat(slow.status()).isEqualTo(1);
-    assertThat(slow.err()).contains("app@3 was not made the default", "changes of app@2");
+    assertThat(slow.err()).contains("app@3 was not made the default", "its default is app@2");
     assertThat(good("ls app:/")).contains("fix");
   }
 
@@ -280,7 +314,8 @@ class RemoteEditTest {
     Files.write(home.resolve("data"), data);
     DiskScript.run(
         home,
-        "truncate -s 80M empty.raw; put write 'dd if=\"${0%/*}/data\" of=\"$1\" bs=1M conv=notrunc status=none'");
+        "truncate -s 80M empty.raw; put write 'dd if=\"${0%/*}/data\" of=\"$1\" bs=1M conv=notrunc"
+            + " status=none'");
     good("checkin ~/empty.raw large");
     try (Relay relay = new Relay(store.port())) {
       good("--store " + relay.url() + " edit large --no-mount -- sh ~/write {}");

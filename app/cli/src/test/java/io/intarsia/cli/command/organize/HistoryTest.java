@@ -105,16 +105,14 @@ class HistoryTest {
   }
 
   @Test
-  void commitWarnsIfTheBackingVersionWasNotTheDefault() throws IOException {
+  void aCloneOfAVersionThatWasNamedIsReleased() throws IOException {
     Run.good(home, "clone", "disk@2", "vm");
     try (Library library = Libraries.open(home.resolve(".intarsia"));
         LiveImages images = new LiveImages(library);
         WritableDisk disk = images.open("vm")) {
       disk.write(0, new byte[] {1}, 0, 1);
     }
-    assertThat(Run.good(home, "commit", "vm", "disk").err())
-        .contains("disk@4 was derived from disk@2, but the default version was disk@3")
-        .doesNotContain("still refers to");
+    Run.good(home, "commit", "vm", "disk");
     assertThat(version("disk")).isEqualTo(4);
   }
 

@@ -1,4 +1,4 @@
-/** Warnings for images whose default version is not the newest version. */
+/** The rule that decides whether a new version becomes its image's default. */
 @NullMarked
 package io.intarsia.library.defaults;
 
