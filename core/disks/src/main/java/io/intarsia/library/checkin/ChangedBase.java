@@ -444,7 +444,7 @@ final class ChangedBase {
   /** Stores a single disk as blocks, reading only its changes. Returns the image manifest. */
   Fingerprint patch(Inserter inserter, String problem) throws IOException {
     return new PatchedImage(workspace, inserter, problem)
-        .put(stored(image(), only()).manifest(), disks.getFirst().bytes(), changes);
+        .put(stored(image(), only()).manifest(), disks.getFirst().bytes(), changes, null);
   }
 
   private StoredImage image() throws IOException {

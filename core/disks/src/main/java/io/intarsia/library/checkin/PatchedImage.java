@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.view.ImageView;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
@@ -21,12 +22,21 @@ public record PatchedImage(Workspace workspace, Inserter inserter, String proble
   private static final DiskManifest EMPTY =
       new DiskManifest(0, "none", List.of(), List.of(), List.of(), 0);
 
-  /** Returns the image manifest. Without a base, all of the disk's data is read. */
-  public Fingerprint put(@Nullable DiskManifest base, ByteSource disk, ChangedRanges changes)
+  /**
+   * Returns the image manifest. Without a base, all of the disk's data is read.
+   *
+   * @param similar see {@link PatchedBlockMap#sharing}
+   */
+  public Fingerprint put(
+      @Nullable DiskManifest base,
+      ByteSource disk,
+      ChangedRanges changes,
+      @Nullable ImageView similar)
       throws IOException {
     DiskManifest old = base == null ? EMPTY : base;
     List<@Nullable Fingerprint> nodes =
         new PatchedBlockMap(disk, inserter, workspace.store().header().chunkSize())
+            .sharing(similar)
             .write(old, workspace.objects(), changes::nextChanged, changes::nextSame);
     List<DiskManifest.PartitionEntry> partitions =
         old.partitions().stream()

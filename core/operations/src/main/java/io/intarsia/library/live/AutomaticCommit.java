@@ -65,7 +65,11 @@ record AutomaticCommit(Workspace workspace, List<CutDisk> disks, long cutNanos) 
       for (CutDisk disk : disks) {
         manifests.add(
             new PatchedImage(workspace, inserter, PROBLEM)
-                .put(base(disk, quarantine, inserter), disk.disk(), disk.changes()));
+                .put(
+                    base(disk, quarantine, inserter),
+                    disk.disk(),
+                    disk.changes(),
+                    new RecentBackup(workspace, quarantine).of(disk.live())));
       }
       inserter.seal();
       List<Long> lost = new ArrayList<>();

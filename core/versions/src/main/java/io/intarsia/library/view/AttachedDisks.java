@@ -89,6 +89,14 @@ public final class AttachedDisks implements BackupDisks {
         .vm((int) version.id().number());
   }
 
+  /** The number of the disk that a backup has read from a live image; negative if there is none. */
+  public static int diskOfLiveImage(Workspace workspace, Fingerprint manifest, String live)
+      throws IOException {
+    String metadata = text(workspace, manifest, DiskNames.METADATA);
+    String target = metadata.contains(live) ? DiskNames.ofLiveImage(metadata, live) : null;
+    return target == null ? -1 : DiskNames.parse(metadata).indexOf(target);
+  }
+
   @Override
   public String vm(int version) throws IOException {
     Matcher uuid = UUID.matcher(read(version, DiskNames.DEFINITION));

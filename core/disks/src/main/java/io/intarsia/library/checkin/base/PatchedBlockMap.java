@@ -7,9 +7,14 @@ import io.intarsia.library.manifest.BlockMapWriter;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.ImageView;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,7 @@ public final class PatchedBlockMap implements BlockMap.Visitor {
   private final Inserter inserter;
   private final BlockMapWriter map;
   private final byte[] buffer;
+  private @Nullable ImageView similar;
 
   /** If the base is damaged, the inserter must allow references to lost data. */
   public PatchedBlockMap(ByteSource disk, Inserter inserter, int chunkSize) {
@@ -32,6 +38,12 @@ public final class PatchedBlockMap implements BlockMap.Visitor {
     this.inserter = inserter;
     this.map = new BlockMapWriter(inserter::putObject, disk.size());
     this.buffer = new byte[chunkSize];
+  }
+
+  /** Refers to a stored disk wherever it has the changed bytes, however it has split them. */
+  public PatchedBlockMap sharing(@Nullable ImageView stored) {
+    similar = stored;
+    return this;
   }
 
   /** Writes the map and returns its nodes; the searches find the next changed or unchanged byte. */
@@ -79,12 +91,36 @@ public final class PatchedBlockMap implements BlockMap.Visitor {
       disk.read(at, buffer, 0, length);
       if (Zeros.isZero(buffer, 0, length)) {
         map.zeros(length);
-      } else {
+      } else if (!share(at, length)) {
         Fingerprint chunk = inserter.fingerprints().ofChunk(buffer, 0, length);
         inserter.putBlocks(chunk, buffer, 0, length);
         map.chunk(chunk, 0, length);
       }
     }
+  }
+
+  /** Maps the buffer to the chunks of the similar disk, if that has the same bytes there. */
+  private boolean share(long at, int length) throws IOException {
+    ImageView stored = similar;
+    try {
+      if (stored == null
+          || at + length > stored.size()
+          || !Arrays.equals(buffer, 0, length, stored.read(at, length), 0, length)) {
+        return false;
+      }
+    } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+      similar = null;
+      return false;
+    }
+    stored.visit(
+        at,
+        at + length,
+        (offset, chunk, from, count) -> {
+          map.zeros(offset - map.position());
+          map.chunk(chunk, from, count);
+        });
+    map.zeros(at + length - map.position());
+    return true;
   }
 
   @Override
