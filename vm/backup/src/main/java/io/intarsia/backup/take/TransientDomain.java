@@ -187,6 +187,10 @@ final class TransientDomain implements AutoCloseable {
     domain.add("uuid").setText(name.uuid());
     domain.add("memory").set("unit", "MiB").setText("256");
     original.all("os/type").forEach(domain.add("os")::add);
+    // The disks need a PCI bus, which the default machine has.
+    domain.all("os/type").stream()
+        .filter(type -> type.get("machine").matches("microvm|isapc"))
+        .forEach(type -> type.unset("machine"));
     // QEMU's default CPU on arm64 is a 32-bit one, which KVM refuses. On x86 the default always
     // works, whereas the VM's own model may be one that this host lacks.
     if (!original.get("os/type", "arch").matches("x86_64|i686") && original.first("cpu") != null) {

@@ -20,4 +20,16 @@ class TransientDomainTest {
     Xml domain = TransientDomain.definition(new Vm("uuid", "name"), vm, List.of(), List.of());
     assertThat(domain.all("cpu")).singleElement().hasToString("<cpu mode=\"host-passthrough\"/>");
   }
+
+  @Test
+  void replacesAMachineTypeThatHasNoPciBus() throws IOException {
+    Xml vm =
+        Xml.parse(
+            "<domain type='qemu'><os><type arch='x86_64'"
+                + " machine='microvm'>hvm</type></os></domain>");
+    Xml domain = TransientDomain.definition(new Vm("uuid", "name"), vm, List.of(), List.of());
+    assertThat(domain.all("os/type"))
+        .singleElement()
+        .hasToString("<type arch=\"x86_64\">hvm</type>");
+  }
 }
