@@ -174,6 +174,8 @@ public final class TransferCommand extends LibraryCommand {
         "Copy versions from another store.",
         "Only data that this store lacks is fetched. Changed files inside an image are fetched as"
             + " deltas.",
+        "Without @V, the image follows the source's default version, also after a rollback, unless"
+            + " it is pinned here or has newer versions of its own.",
         "To resume an interrupted transfer, run the command again.");
   }
 
@@ -282,7 +284,21 @@ public final class TransferCommand extends LibraryCommand {
                 .keepingDefault(keepDefault.get())
                 .releasing(ReleaseRequest.of(null, replace.get()));
         results.add(Retries.whileBroken(() -> transfer.run(version, as.orNull())));
-        status = explainHold(results.getLast().received());
+        Received copy = results.getLast().received();
+        if (isPush || !version.selectsDefault() || keepDefault.get()) {
+          status = explainHold(copy);
+        } else {
+          PushVersion states = new PushVersion(from, to, progress, rate);
+          String warning =
+              Retries.whileBroken(() ->
+                      new SourceDefault(other, version.name(), library, copy, states).follow())
+                  .orElse(null);
+          if (warning != null && copy.held() != null) {
+            status = explainHold(copy);
+          } else if (warning != null) {
+            program.note(warning);
+          }
+        }
       }
       ArrivalOrder.warnings(
               isPush ? other : library, results.stream().map(PushResult::received).toList())

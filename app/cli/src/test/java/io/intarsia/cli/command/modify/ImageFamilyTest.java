@@ -191,18 +191,6 @@ class ImageFamilyTest {
   }
 
   @Test
-  void pullWarnsIfItsStoreKeepsAWithdrawnDefault() {
-    String job = home.resolve("job").toString();
-    String pull = "--store " + job + " pull base " + home.resolve(".intarsia");
-    Run.good(home, "--store", job, "init");
-    assertThat(warnings(pull)).isEmpty();
-    Run.good(home, "default", "base@1");
-    for (int i = 0; i < 2; i++) { // the second pull copies nothing
-      assertThat(warnings(pull)).contains("refers to base@2", "intarsia default base@1");
-    }
-  }
-
-  @Test
   void aHiddenBaseDoesNotPassAsUpToDate() throws Exception {
     checkIn("shop --derived-from web");
     Run.good(home, "access", "web", "--owner", "anna.test");

@@ -310,6 +310,27 @@ class ReleaseStateTest {
   }
 
   @Test
+  void aPullFollowsTheSourcesDefaultUnlessTheDestinationHasDecidedForItself() throws IOException {
+    String copy = "--store ~/copy ";
+    String pull = copy + "pull web ~/.intarsia";
+    run("add web", pull, "add web", pull, "default web@1", pull);
+    assertThat(states(copy)).isEqualTo("released* withdrawn");
+
+    run("default web@2", pull, "remove web@2", pull);
+    assertThat(states(copy)).as("after a removal").isEqualTo("released* withdrawn");
+
+    addHeldBack();
+    run("add web", pull, "default web@3", pull);
+    assertThat(states(copy)).as("no rollback").isEqualTo("released withdrawn released* released");
+
+    run(copy + "default web@3", "default web@1");
+    assertThat(Run.good(home, words(pull)).err()).contains("because it is pinned");
+    run(copy + "default web newest", copy + "add web");
+    assertThat(Run.good(home, words(pull)).err()).contains("versions that the source lacks");
+    assertThat(states(copy)).endsWith("released released released*");
+  }
+
+  @Test
   void aPinAtTheDestinationOutranksTheSendersRelease() throws IOException {
     run("add web", "push web ~/copy", "--store ~/copy default web@1");
     addHeldBack();
