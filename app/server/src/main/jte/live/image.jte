@@ -41,6 +41,7 @@
 @if(live.readableBase() != null && !live.record().wasCommitted())<span class="muted">Enter a new name to leave ${live.readableBase().image()} unchanged. If you commit to ${live.readableBase().image()} itself, its new clones start with this disk's changes.</span>@endif
 @template.form.input(form = frame.form(), name = "message", label = "Message", maxlength = 400, prose = true)
 @template.form.checkbox(form = frame.form(), name = "keep-default", label = "Keep the current default version")
+@template.form.checkbox(form = frame.form(), name = "replace", label = "Release it even if it lacks the changes of the current default version")
 <button>Commit</button>
 </form>
 <p>From the command line:</p>

@@ -32,7 +32,9 @@ final class Commit {
     new LiveDirectory(library.directory())
         .failureMark(live)
         .requireAbsent(live.name(), LiveSeal.of(library));
-    if (disk.nextChanged(0) >= disk.size() && !live.hasAutomaticCommit()) {
+    if (disk.nextChanged(0) >= disk.size()
+        && !live.hasAutomaticCommit()
+        && !repeatsRefusedCommit(library, live, commit)) {
       return null;
     }
     CheckInResult result = store(library, live, disk, commit, progress);
@@ -68,6 +70,18 @@ final class Commit {
         new ChangedDisk(
             disk, base == null ? null : base.id(), base == null ? 0 : base.disk(), disk);
     return library.checkIn(changed, request, progress);
+  }
+
+  /** A user who follows the advice of a refused commit has not written anything since. */
+  private static boolean repeatsRefusedCommit(
+      LibraryServices library, LiveRecord live, CommitRequest commit) throws IOException {
+    LiveRecord.Base base = live.base();
+    return base != null
+        && commit.release() != null
+        && commit.release().replace()
+        && versions(library, base.image()).stream()
+            .anyMatch(each ->
+                each.version() == base.version() && each.held() != null && each.held().isFailure());
   }
 
   /** The backing version counts even if it has been removed. */

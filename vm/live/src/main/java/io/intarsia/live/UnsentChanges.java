@@ -67,6 +67,10 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
     String seen = saved.getProperty("newestSeen");
     String image = options.image();
     boolean isRedirected = image != null && !image.equals(saved.getProperty("image"));
+    ReleaseRequest release = isRedirected ? ReleaseRequest.NONE : release(saved);
+    if (options.release() != null && options.release().replace()) {
+      release = release.replacing();
+    }
     return new CommitRequest(
         image == null ? saved.getProperty("image") : image,
         options.message() == null ? saved.getProperty("message") : options.message(),
@@ -74,7 +78,7 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
         options.keepDefault() || Boolean.parseBoolean(saved.getProperty("keepDefault")),
         seen == null || isRedirected ? null : Integer.valueOf(seen),
         null,
-        isRedirected ? null : release(saved));
+        release);
   }
 
   /** A version that was to be tested or checked first stays a candidate. */

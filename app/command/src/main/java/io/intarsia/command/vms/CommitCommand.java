@@ -8,6 +8,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
@@ -30,6 +31,7 @@ public class CommitCommand extends LibraryCommand {
               + " LIVE was last committed to; the first time, a new image named LIVE.");
   protected final Argument<String> message = messageOption();
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();
+  protected final Argument<Boolean> replace = replaceFlag();
 
   public CommitCommand(Intarsia program) {
     super(
@@ -55,6 +57,9 @@ public class CommitCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     CommitRequest request =
         new CommitRequest(name.orNull(), message.orNull(), null, keepDefault.get());
+    if (replace.get()) {
+      request = request.withRelease(ReleaseRequest.NONE.replacing());
+    }
     LibraryServices here = program.stores().withLocalClone(library, live.get());
     CheckInResult result;
     if (here == null) {

@@ -73,7 +73,11 @@ final class Routes {
           Route.of("GET", VERSION + "/tar/{path...}", "extract {image}@{version}:/{path} -"),
           Route.of("GET", "live", "live"),
           Route.of("POST", "live/{live}", "clone {image} {live}", "disk"),
-          Route.of("POST", "live/{live}/commit", "commit {live} {image}", "message keep-default"),
+          Route.of(
+              "POST",
+              "live/{live}/commit",
+              "commit {live} {image}",
+              "message keep-default replace"),
           Route.of("DELETE", "live/{live}", "discard {live}", "force"),
           Route.of("GET", "stats", "stats"),
           Route.of("GET", "config", "config"),

@@ -107,6 +107,9 @@ final class LivePage {
     if (!visit.form("keep-default").isEmpty()) {
       words.add("--keep-default");
     }
+    if (!visit.form("replace").isEmpty()) {
+      words.add("--replace");
+    }
     words.addAll(List.of("--", name));
     String image = visit.form("image");
     if (!image.isEmpty()) {

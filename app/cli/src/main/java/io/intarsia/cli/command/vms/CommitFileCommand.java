@@ -10,6 +10,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public final class CommitFileCommand extends CommitCommand {
       super.check();
     } else if (isDirectory()) {
       refuseIf(
-          !name.isAbsent() || !message.isAbsent() || keepDefault.get(),
+          !name.isAbsent() || !message.isAbsent() || keepDefault.get() || replace.get(),
           "the checkpoint of a live directory takes no name or options");
     } else if (name.isAbsent()) {
       throw program.wrongUsage(
@@ -78,6 +79,7 @@ public final class CommitFileCommand extends CommitCommand {
     CheckInRequest request =
         CheckInRequest.builder(name.get())
             .message(message.orNull())
+            .release(ReleaseRequest.of(null, replace.get()))
             .build()
             .withKeepDefault(keepDefault.get());
     CheckInResult result =

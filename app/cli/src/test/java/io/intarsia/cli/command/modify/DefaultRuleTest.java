@@ -96,6 +96,17 @@ class DefaultRuleTest {
   }
 
   @Test
+  void replaceReleasesACommitThatWasRefused() throws IOException {
+    run(0, "clone web vm");
+    checkIn(0, "web");
+    writeAndCommit(1, "web");
+    run(0, "commit vm web --replace");
+    run(0, "commit vm web --replace");
+    assertThat(states("web")).isEqualTo("3:outdated 4*");
+    writeAndCommit(0, "web");
+  }
+
+  @Test
   void repeatedCommitsAreReleasedUntilSomethingElseIs() throws IOException {
     run(0, "clone web vm");
     writeAndCommit(0, "web");
