@@ -10,7 +10,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
-import io.intarsia.library.defaults.History;
+import io.intarsia.library.defaults.Ancestry;
 import io.intarsia.library.history.Parents;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.VersionRecord;
@@ -107,7 +107,7 @@ final class Offering {
         sent,
         similar(nearest, ancestors, fileSystems),
         new StoredOptions(workspace, catalog).toSend(image),
-        History.toSend(catalog, image, version));
+        Ancestry.toSend(catalog, image, version));
   }
 
   /** The name of another user may belong to somebody else at the receiver. */

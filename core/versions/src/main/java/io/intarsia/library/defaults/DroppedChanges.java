@@ -20,7 +20,6 @@ import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +30,8 @@ record DroppedChanges(
     Image image,
     Version current,
     DefaultRule.NewVersion version) {
+
+  private static final int MAX_CONCURRENT_VERSIONS = 100;
 
   /** Null if it would not. */
   @Nullable Cause find() throws IOException {
@@ -46,9 +47,9 @@ record DroppedChanges(
       return null; // the usual case needs no history
     }
     History history =
-        request.history() == null ? History.of(catalog, version.sources()) : request.history();
+        request.history() == null ? Ancestry.of(catalog, version.sources()) : request.history();
     List<Version> contained = ownVersions(Set.copyOf(history.contained()));
-    if (history.settled().contains(History.millis(current))
+    if (history.settled().contains(Ancestry.millis(current))
         || contained.stream()
             .anyMatch(each -> Arrays.equals(each.manifest(), current.manifest()))) {
       return null;
@@ -84,13 +85,12 @@ record DroppedChanges(
   /** A candidate that was waiting already when the command began is not its concern. */
   private boolean missesWaitingCandidate() throws IOException {
     Integer seen = version.newestSeen();
-    long newest = Objects.requireNonNull(image.newestVersion());
+    if (seen == null) {
+      return false;
+    }
     ReleaseStates states = new ReleaseStates(catalog);
-    for (long number = newest;
-        seen != null && number > Math.max(seen, current.id().number());
-        number--) {
-      Version other = catalog.version(new VersionId(image.id(), number));
-      HoldReason held = other == null || !other.present() ? null : states.holdReason(other);
+    for (Version other : catalog.newestVersions(image.id(), MAX_CONCURRENT_VERSIONS)) {
+      HoldReason held = other.id().number() > seen ? states.holdReason(other) : null;
       if (held != null && held.awaitsApproval(current.id().number())) {
         return true;
       }
@@ -102,7 +102,7 @@ record DroppedChanges(
     return times.isEmpty()
         ? List.of()
         : catalog.versions(image.id(), true).stream()
-            .filter(each -> times.contains(History.millis(each)))
+            .filter(each -> times.contains(Ancestry.millis(each)))
             .toList();
   }
 
@@ -178,7 +178,7 @@ record DroppedChanges(
   private @Nullable Version beforeUpdate(Version updated) throws IOException {
     PatchStep step = catalog.status(updated.id()).patchStep();
     if (step == null) {
-      List<Version> sources = History.sources(catalog, updated);
+      List<Version> sources = Ancestry.sources(catalog, updated);
       boolean isRebase = sources.size() > 1 && !Parents.isFinal(updated);
       return isRebase ? sources.getLast() : null;
     }

@@ -46,7 +46,7 @@ public record TaggedFields(String json) {
 
   /** These fields, except one. */
   public TaggedFields without(RecordField<?> field) throws InvalidObjectException {
-    if (isEmpty()) {
+    if (isEmpty() || !tree().has(field.key())) {
       return this;
     }
     ObjectNode rest = tree().without(field.key());
