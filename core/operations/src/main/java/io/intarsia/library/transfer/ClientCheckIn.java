@@ -141,6 +141,7 @@ public final class ClientCheckIn implements AutoCloseable {
         .ignoreWriters(request.ignoreWriters())
         .skipManifest(request.skipManifest())
         .notes(request.notes())
+        .release(ReleaseRequest.NONE.replacing()) // only the destination judges it
         .build();
   }
 

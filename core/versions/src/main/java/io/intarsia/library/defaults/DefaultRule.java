@@ -64,7 +64,8 @@ public record DefaultRule(Workspace workspace, Catalog catalog) {
             ? new DroppedChanges(workspace, catalog, image, current, version).find()
             : null;
     if (loss != null) {
-      return loss == Cause.OUTDATED && wanted == Cause.KEEP_DEFAULT ? Cause.KEPT_OUTDATED : loss;
+      boolean isOutdated = loss == Cause.OUTDATED || loss == Cause.OTHER_COMMAND;
+      return isOutdated && wanted == Cause.KEEP_DEFAULT ? Cause.KEPT_OUTDATED : loss;
     }
     if (wanted != null && wanted != Cause.REBASE) {
       return wanted;

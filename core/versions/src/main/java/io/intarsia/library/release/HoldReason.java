@@ -105,7 +105,7 @@ public record HoldReason(Cause cause, int release) {
     }
     String advice =
         switch (cause) {
-          case OUTDATED, KEPT_OUTDATED ->
+          case OUTDATED ->
               "merge them with 'intarsia rebase %1$s --onto %2$s', or release it anyway with"
                   + " --replace or 'intarsia default %1$s'";
           case OVERTAKEN -> "repeat the command";
