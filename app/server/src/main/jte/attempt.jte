@@ -34,6 +34,13 @@
 @for(String path : evidence.newDefaults())<li class="name"><code>${Shown.name(path)}</code></li>@endfor
 </ul>
 @endif
+@if(!evidence.scriptChanges().isEmpty())
+<h2>Changed by scripts</h2>
+<p class="muted">The packages' scripts have added, changed or deleted these files:</p>
+<ul>
+@for(String path : evidence.scriptChanges())<li class="name"><code>${Shown.name(path)}</code></li>@endfor
+</ul>
+@endif
 @if(!evidence.packages().isEmpty())
 <h2>Changed packages</h2>
 <div class="scroll">

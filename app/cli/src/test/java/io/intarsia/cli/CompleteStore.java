@@ -187,7 +187,7 @@ public final class CompleteStore implements AutoCloseable {
         inputs.attempt(),
         EvidenceCodec.encode(
             new PatchEvidence(
-                List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log)));
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log)));
     releases.recordTimer("host", null, List.of("disk"));
     // A plain mirror could not restore these settings.
     if (LocalServices.of(library).isEncrypted()) {

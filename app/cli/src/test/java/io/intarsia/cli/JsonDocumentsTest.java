@@ -147,7 +147,15 @@ class JsonDocumentsTest {
     EvidenceLog log = EvidenceLog.of("log");
     var evidence =
         new PatchEvidence(
-            packages, advisories, advisories, List.of("/a.rpmnew"), List.of("a"), log, log, log);
+            packages,
+            advisories,
+            advisories,
+            List.of("/a.rpmnew"),
+            List.of("/etc/b"),
+            List.of("a"),
+            log,
+            log,
+            log);
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       ReleaseService releases = LibraryServices.of(library).releases();
       releases.recordEvidence(

@@ -15,6 +15,7 @@ import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
+import io.intarsia.library.edited.EditedFiles;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.history.AccessRequest;
@@ -345,6 +346,10 @@ public interface Library extends AutoCloseable {
   /** Lists the versions that a version is derived from, nearest first. */
   @Remote(name = "ancestors", needs = Permission.READ)
   List<Ancestor> ancestors(ImageReference image) throws IOException;
+
+  /** The files that were edited in a version, or in those that it was made from. */
+  @Remote(name = "edited-files", needs = Permission.READ)
+  EditedFiles editedFiles(ImageReference image) throws IOException;
 
   /** Lists the versions of other images that are directly derived from any version of an image. */
   @Remote(name = "derived", needs = Permission.READ)

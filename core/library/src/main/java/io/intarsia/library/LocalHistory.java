@@ -1,6 +1,9 @@
 package io.intarsia.library;
 
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.edited.EditedFiles;
+import io.intarsia.library.edited.RecordedEdits;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ChangeLog;
 import io.intarsia.library.history.ImageSummary;
@@ -95,6 +98,15 @@ interface LocalHistory extends LocalPart {
         .call(workspace -> {
           VersionFinder.Found found = VersionFinder.version(workspace, image);
           return workspace.read(catalog -> Lineage.of(workspace.readable(catalog), found));
+        });
+  }
+
+  @Override
+  default EditedFiles editedFiles(ImageReference image) throws IOException {
+    return workspaces()
+        .call(workspace -> {
+          VersionId id = VersionFinder.version(workspace, image).version().id();
+          return new RecordedEdits(workspace, workspace.catalog()).of(id);
         });
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A base and an image change files at random, and a package's new version and its script touch the
- * same files. Each change must be in the result, or its file must be a conflict.
+ * same files. Each change must be in the result, or its file must be a conflict, whether it was
+ * made before the check-in or later, and whether the versions before it still exist.
  */
 @Tag("root")
 @Tag("slow")
@@ -107,11 +109,21 @@ class ChangeAccountTest {
     List<String> paths = publish(25);
     List<Change> ours = changes(paths, true);
     List<Change> theirs = changes(paths, false);
-    cli.good("checkin", disk("common", "", List.of()), "base");
+    List<Change> early =
+        ours.stream()
+            .filter(each -> each.kind == Kind.EDIT && each.path.startsWith("/etc/conffile"))
+            .filter(_ -> random.nextBoolean())
+            .toList();
+    cli.good("checkin", disk("common", "", early), "base");
     cli.good("checkin", disk("ours", "", ours), "web", "--derived-from", "base");
     String upgrade = "dpkg --root=$PWD --log=/dev/null -i ../mirror/app_2.deb";
-    cli.good("checkin", disk("theirs", upgrade, theirs), "base");
+    cli.good(
+        "checkin",
+        disk("theirs", upgrade, Stream.concat(early.stream(), theirs.stream()).toList()),
+        "base");
     List<Change> all = new ArrayList<>(ours);
+    all.removeIf(
+        each -> early.contains(each) && theirs.contains(new Change(each.path, Kind.DELETE, false)));
     theirs.stream()
         .filter(each -> !ours.contains(new Change(each.path, Kind.DELETE, true)))
         .forEach(all::add);
@@ -125,16 +137,140 @@ class ChangeAccountTest {
 
     outcome = cli.run("--json", "rebase", "web@1", "--onto", "base", "--ours");
     assertThat(outcome.status()).as("%s", json(outcome)).isZero();
-    assertAccounted("web@3", ours.stream().filter(it -> it.kind == Kind.EDIT).toList(), List.of());
+    assertAccounted(
+        "web@3", all.stream().filter(it -> it.kind == Kind.EDIT && it.isOurs).toList(), List.of());
   }
 
   @Test
   void anUpdateLosesNoChangeWithoutAConflict() throws IOException {
-    List<Change> changes = changes(publish(10), true);
-    cli.good("checkin", disk("installed", "", List.of()), "base");
-    cli.good("checkin", disk("edited", "", changes), "base", "--derived-from", "base@1");
+    List<Change> changes = changes(publish(15), true);
+    Path installed = disk("installed", "", List.of());
+    Path edited = disk("edited", "", changes);
+    for (String image : List.of("kept", "expired")) {
+      cli.good("checkin", installed, image);
+      cli.good("checkin", edited, image, "--derived-from", image + "@1");
+    }
+    cli.good("remove", "expired", "--keep-last", "1");
+    cli.good("checkin", edited, "built");
 
-    Path advisories = Files.createDirectory(directory.resolve("advisories"));
+    patch(cli, "kept", "expired", "built");
+
+    List<String> conflicts = conflicts(cli, "kept@3");
+    assertAccounted("kept@3", changes, conflicts);
+    assertThat(changes)
+        .filteredOn(each -> each.path.startsWith("/opt/") && each.kind != Kind.EDIT)
+        .noneMatch(each -> conflicts.contains(each.path));
+    assertThat(conflicts(cli, "expired@3")).isEqualTo(conflicts);
+    // No checksum shows who has changed a script's file before the check-in.
+    List<String> listed = scriptChanges(cli, "built");
+    List<String> built = conflicts(cli, "built@2");
+    assertAccounted(
+        "built@2",
+        changes.stream()
+            .filter(each ->
+                built.contains(each.path)
+                    || !(each.path.startsWith("/etc/site") && listed.contains(each.path)))
+            .toList(),
+        built);
+  }
+
+  @Test
+  void onlyWhatIsTheOwnersIsAConflict() throws IOException {
+    String conffiles =
+        """
+        for name in lost regained overridden managed extended migrated pristine; do
+          printf '%s\\n' 'Root yes' 'Old 1' 'Debug 1' >etc/$name; echo /etc/$name >>DEBIAN/conffiles
+        done
+        """;
+    mirror.publishWith(conffiles, "app", "1");
+    mirror.publishWith(
+        conffiles
+            + postinst(
+                """
+                cd /etc
+                sed -i 's/Root no/Root yes/' lost managed ucf
+                echo 'Debug 1' >>regained
+                echo 'Root yes' >>overridden
+                echo 'New 1' >>extended
+                sed -i s/Old/New/ migrated pristine
+                sed -i '/^shell:/s,/bin/false,/bin/sh,' passwd
+                sed -i '/^locked:/s/!//' shadow
+                sed -i '/^sudo:/s/$/shell/' group
+                sed -i '/^mail:/s/$/shell/' gshadow
+                """),
+        "app",
+        "2");
+    String edits =
+        """
+        cd etc
+        sed -i 's/Root yes/Root no/' lost overridden managed extended migrated
+        sed -i '/Debug/d; $a Port 1' regained
+        echo 'Port 2' >>regained
+        sed -i '1i # Managed by Ansible. Do not edit.' managed
+        mkdir -p ../var/lib/ucf
+        echo 'Root yes' | md5sum | sed 's,-,/etc/ucf,' >../var/lib/ucf/hashfile
+        echo 'Root no' >ucf
+        printf '%s\\n' root:x:0:0::/:/bin/sh shell:x:7:7::/:/bin/false locked:x:8:8::/:/bin/sh >passwd
+        echo 'locked:!secret:1::::::' >shadow
+        echo sudo:x:27: >group
+        echo 'mail:!::' >gshadow
+        """;
+    cli.good("checkin", mirror.disk("built", edits, "app_1"), "built");
+
+    patch(cli, "built");
+
+    assertThat(conflicts(cli, "built@2"))
+        .containsExactly(
+            "/etc/group",
+            "/etc/lost",
+            "/etc/managed",
+            "/etc/overridden",
+            "/etc/passwd",
+            "/etc/regained",
+            "/etc/shadow",
+            "/etc/ucf");
+    assertThat(scriptChanges(cli, "built"))
+        .contains("/etc/extended", "/etc/gshadow", "/etc/migrated", "/etc/pristine")
+        .doesNotContain("/opt/app");
+  }
+
+  @Test
+  void editsOutliveARebaseAnUpdateAndAPush() throws IOException {
+    mirror.publishWith(
+        postinst(
+            "for name in a b c d; do printf '%s\\n' 'Root yes' 'Debug 1' 'Version 1' >/etc/$name;"
+                + " done\n"),
+        "app",
+        "1");
+    cli.good("checkin", mirror.disk("base", "cp ../mirror/app_1.deb opt"), "base");
+    String install = "dpkg -i /opt/app_1.deb && dpkg --audit && sed -i s/yes/no/ /etc/a";
+    cli.good("edit", "base", "--as", "web", "--chroot", "--", "sh", "-c", install);
+    cli.good("edit", "web", "--", "sh", "-c", "sed -i /Debug/d etc/b; sed -i s/yes/no/ etc/c");
+    cli.good("edit", "base", "--", "sh", "-c", "echo >etc/motd");
+    cli.good("rebase", "web", "--onto", "base");
+    mirror.publish("app", "2");
+    patch(cli, "web");
+    Cli other = Cli.create(directory.resolve("other"));
+    cli.good("push", "web@4", directory.resolve("other"));
+    mirror.publishWith(
+        postinst(
+            """
+            cd /etc
+            sed -i s/no/yes/ a
+            echo 'Debug 1' >>b
+            sed -i 's/Version 1/Version 3/' c d
+            """),
+        "app",
+        "3");
+
+    patch(other, "web");
+
+    assertThat(conflicts(other, "web@5")).containsExactly("/etc/a", "/etc/b");
+  }
+
+  /** Each image must be released, unless it has conflicts. */
+  private void patch(Cli store, String... images) throws IOException {
+    Path advisories = Files.createDirectories(directory.resolve("advisories"));
     Files.writeString(
         advisories.resolve("other.json"),
         """
@@ -142,27 +278,33 @@ class ChangeAccountTest {
           "package": {"ecosystem": "Debian:12", "name": "other"}}]}
         """
             .formatted(Instant.now()));
-    Cli.Outcome outcome =
-        cli.run(
-            "patch",
-            "base",
-            "--no-boot",
-            "--advisories",
-            advisories,
-            "--allow-address",
-            mirror.address());
+    List<Object> words =
+        new ArrayList<>(List.of("--json", "patch", "--no-boot", "--advisories", advisories));
+    words.addAll(List.of("--allow-address", mirror.address()));
+    words.addAll(List.of(images));
+    for (JsonNode each : json(store.run(words.toArray()))) {
+      String version = each.get("image").asString() + "@" + each.get("to").asInt();
+      assertThat(each.get("result").asString())
+          .as("%s", each)
+          .isEqualTo(conflicts(store, version).isEmpty() ? "released" : "rejected");
+    }
+  }
 
-    List<String> conflicts =
-        cli.json("show", "base@3")
-            .at("/status/conflicts/paths")
-            .valueStream()
-            .map(JsonNode::asString)
-            .toList();
-    assertAccounted("base@3", changes, conflicts);
-    assertThat(outcome.status()).as(outcome.err()).isEqualTo(conflicts.isEmpty() ? 0 : 1);
-    assertThat(changes)
-        .filteredOn(each -> each.path.startsWith("/opt/") && each.kind != Kind.EDIT)
-        .noneMatch(each -> conflicts.contains(each.path));
+  private static List<String> conflicts(Cli store, String version) {
+    return texts(store.json("show", version).at("/status/conflicts/paths"));
+  }
+
+  private static List<String> scriptChanges(Cli store, String image) {
+    return texts(store.json("show", image, "--attempt", "latest").at("/evidence/scriptChanges"));
+  }
+
+  private static List<String> texts(JsonNode list) {
+    return list.valueStream().map(JsonNode::asString).toList();
+  }
+
+  private static String postinst(CharSequence script) {
+    return "cat >DEBIAN/postinst <<'END'\n#!/bin/sh\n%sEND\nchmod +x DEBIAN/postinst"
+        .formatted(script);
   }
 
   /** Publishes two versions with programs, configuration files and the files of a script. */
@@ -178,13 +320,13 @@ class ChangeAccountTest {
         files.append("%s %s >%s\n".formatted(TEXT, random.nextBoolean() ? "$version" : "", file));
       }
       files.append("echo /etc/conffile" + i + " >>DEBIAN/conffiles\n");
+      upgrade.append(random.nextBoolean() ? "sed -i /ours/d /etc/conffile" + i + " || :\n" : "");
       install.append(TEXT + " >" + site + "\n");
       List<String> actions = List.of("echo script >>", TEXT + " new >", "chmod 644 ", ": ");
       upgrade.append(actions.get(random.nextInt(actions.size())) + site + " || :\n");
     }
-    String postinst = "cat >DEBIAN/postinst <<'END'\n#!/bin/sh\n%sEND\nchmod +x DEBIAN/postinst";
-    mirror.publishWith(files + postinst.formatted(install), "app", "1");
-    mirror.publishWith(files + postinst.formatted(upgrade), "app", "2");
+    mirror.publishWith(files + postinst(install), "app", "1");
+    mirror.publishWith(files + postinst(upgrade), "app", "2");
     return paths;
   }
 

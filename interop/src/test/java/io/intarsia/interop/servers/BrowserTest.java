@@ -110,7 +110,7 @@ class BrowserTest {
     List<String> files = List.of("/etc/ssl/openssl.cnf.dpkg-dist");
     var evidence =
         new PatchEvidence(
-            packages, advisories, advisories, files, List.of("a note"), log, log, log);
+            packages, advisories, advisories, files, files, List.of("a note"), log, log, log);
     try (Library library = Libraries.open(store)) {
       ReleaseService releases = LibraryServices.of(library).releases();
       releases.recordAttempt(

@@ -167,6 +167,7 @@ class EvidenceTest {
                 List.of(new KnownAdvisory("CVE-1", "ssl", "high", true)),
                 List.of(new KnownAdvisory("CVE-2", "zip", "low", false)),
                 List.of("/etc/ssl.dpkg-dist"),
+                List.of(),
                 List.of("a note"),
                 new EvidenceLog("start", 300, "end"),
                 EvidenceLog.of("tested"),

@@ -41,6 +41,7 @@ public record AttemptJson(
   /// @param packages the differences between `from` and `to`
   /// @param remaining if `to` is null, the advisories of `from`
   /// @param newDefaults the paths of new `.dpkg-dist`, `.ucf-dist` and `.rpmnew` files
+  /// @param scriptChanges the paths that packages' scripts have changed, outside their own files
   /// @param notes why a list is incomplete
   /// @param output of the package manager and `--run`
   /// @param testOutput of the boot test
@@ -50,6 +51,7 @@ public record AttemptJson(
       List<EvidenceAdvisoryJson> fixed,
       List<EvidenceAdvisoryJson> remaining,
       List<String> newDefaults,
+      List<String> scriptChanges,
       List<String> notes,
       String output,
       String testOutput,
@@ -60,6 +62,7 @@ public record AttemptJson(
           evidence.fixed().stream().map(EvidenceAdvisoryJson::of).toList(),
           evidence.remaining().stream().map(EvidenceAdvisoryJson::of).toList(),
           evidence.newDefaults(),
+          evidence.scriptChanges(),
           evidence.notes(),
           evidence.output().text(),
           evidence.testOutput().text(),

@@ -67,6 +67,7 @@ public final class AttemptReport {
     }
     section(text, "Changed packages", evidence.packages().stream().map(AttemptReport::line));
     section(text, "New default configuration files", evidence.newDefaults().stream());
+    section(text, "Changed by scripts", evidence.scriptChanges().stream());
     section(
         text,
         "Advisories, counted by source package (--json lists them)",

@@ -134,6 +134,7 @@ record CheckInContext(
         image,
         derivedFrom,
         sources(derivedFrom),
+        base == null ? null : base.origin(workspace.catalog()),
         release,
         startNanos);
   }

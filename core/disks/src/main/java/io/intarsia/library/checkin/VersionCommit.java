@@ -14,6 +14,7 @@ import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.defaults.DefaultRule;
 import io.intarsia.library.defaults.Derivation;
 import io.intarsia.library.defaults.ReleaseRequest;
+import io.intarsia.library.edited.RecordedEdits;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.TaggedFields;
@@ -22,6 +23,7 @@ import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
+import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Adds a stored version, given its parent (or null) and the check-in's start in nano time.
  *
  * @param sources the versions that it changes; empty for a fresh build or a backup
+ * @param changed the version whose disks were written to, if the changed ranges are known
  */
 record VersionCommit(
     Workspace workspace,
@@ -50,6 +53,7 @@ record VersionCommit(
     DiskImage image,
     @Nullable VersionId derivedFrom,
     List<Version> sources,
+    @Nullable VersionId changed,
     ReleaseRequest release,
     long startNanos) {
 
@@ -103,6 +107,7 @@ record VersionCommit(
           .withLost(lost)
           .withHeld(new ReleaseStates(workspace.catalog()).holdReason(there.version()));
     }
+    TaggedFields fields = editedFiles(stored.manifest());
     if (request.keepDefault()) {
       keepDefault();
     }
@@ -131,7 +136,7 @@ record VersionCommit(
                           request.keepFile(),
                           trust(catalog),
                           Derivation.of(sources.stream().map(Version::created).toList(), release)
-                              .addTo(TaggedFields.NONE));
+                              .addTo(fields));
                   HoldReason held =
                       new DefaultRule(workspace, catalog)
                           .decide(
@@ -155,6 +160,15 @@ record VersionCommit(
     return result(request.name(), number, stored)
         .withLost(lost)
         .withHeld(HoldReason.in(entry.fields()));
+  }
+
+  /** Backups and the files of services are never updated. */
+  private TaggedFields editedFiles(Fingerprint manifest) throws IOException {
+    return (image instanceof MachineImage machine && machine.isBackup())
+            || ImagePermissions.isServiceImage(request.name())
+        ? TaggedFields.NONE
+        : new RecordedEdits(workspace, workspace.catalog())
+            .addTo(TaggedFields.NONE, manifest, derivedFrom, changed, request.patchStep());
   }
 
   /** A parent counts only if the request names it: a new file owes nothing to its predecessor. */

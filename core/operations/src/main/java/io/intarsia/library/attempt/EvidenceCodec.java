@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -26,6 +27,9 @@ public final class EvidenceCodec {
   private static final int MAX_PLAIN_BYTES = 16 << 20;
   private static final int MAX_ENTRIES = 1 << 15;
   private static final int FORMAT = 1;
+
+  /** Starts the notes that hold the changes by scripts, which every release can thus show. */
+  private static final String SCRIPT = "changed by a script: ";
 
   private EvidenceCodec() {}
 
@@ -61,7 +65,11 @@ public final class EvidenceCodec {
       }
     }
     Texts.writeList(body, evidence.newDefaults());
-    Texts.writeList(body, evidence.notes());
+    Texts.writeList(
+        body,
+        Stream.concat(
+                evidence.notes().stream(), evidence.scriptChanges().stream().map(SCRIPT::concat))
+            .toList());
     for (EvidenceLog log : List.of(evidence.output(), evidence.testOutput(), evidence.console())) {
       body.bytes(log.head().getBytes(StandardCharsets.UTF_8)).varint(log.cutBytes());
       body.bytes(log.tail().getBytes(StandardCharsets.UTF_8));
@@ -81,18 +89,28 @@ public final class EvidenceCodec {
     if (body.u8() != FORMAT) {
       throw new InvalidObjectException("the evidence has an unknown format");
     }
+    List<ChangedPackage> packages =
+        body.list(
+            MAX_ENTRIES,
+            3,
+            () ->
+                new ChangedPackage(
+                    Texts.read(body), Texts.readOptional(body), Texts.readOptional(body)));
+    List<KnownAdvisory> fixed = advisories(body);
+    List<KnownAdvisory> remaining = advisories(body);
+    List<String> newDefaults = Texts.readList(body);
+    List<String> notes = Texts.readList(body);
     PatchEvidence evidence =
         new PatchEvidence(
-            body.list(
-                MAX_ENTRIES,
-                3,
-                () ->
-                    new ChangedPackage(
-                        Texts.read(body), Texts.readOptional(body), Texts.readOptional(body))),
-            advisories(body),
-            advisories(body),
-            Texts.readList(body),
-            Texts.readList(body),
+            packages,
+            fixed,
+            remaining,
+            newDefaults,
+            notes.stream()
+                .filter(note -> note.startsWith(SCRIPT))
+                .map(note -> note.substring(SCRIPT.length()))
+                .toList(),
+            notes.stream().filter(note -> !note.startsWith(SCRIPT)).toList(),
             log(body),
             log(body),
             log(body));

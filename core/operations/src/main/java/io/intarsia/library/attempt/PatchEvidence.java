@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param remaining those of the new version, or else of the default version
  * @param newDefaults the paths of new {@code .dpkg-dist}, {@code .ucf-dist} and {@code .rpmnew}
  *     files
+ * @param scriptChanges the paths that packages' scripts have changed, outside their own files
  * @param notes why a list is incomplete
  * @param output of the package manager and {@code --run}
  */
@@ -18,6 +19,7 @@ public record PatchEvidence(
     List<KnownAdvisory> fixed,
     List<KnownAdvisory> remaining,
     List<String> newDefaults,
+    List<String> scriptChanges,
     List<String> notes,
     EvidenceLog output,
     EvidenceLog testOutput,
@@ -42,6 +44,7 @@ public record PatchEvidence(
         first(fixed, entries, "fixed advisories", all),
         first(remaining, entries, "remaining advisories", all),
         first(newDefaults, entries, "new configuration files", all),
+        first(scriptChanges, entries, "changes by scripts", all),
         all,
         output.atMost(logChars),
         testOutput.atMost(logChars),

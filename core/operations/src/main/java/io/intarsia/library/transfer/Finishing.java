@@ -10,6 +10,7 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.edited.RecordedEdits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.manifest.ImageManifest;
@@ -88,13 +89,15 @@ record Finishing(
               .check(manifest);
       inserter.seal();
       boolean keepsFile = ImageManifest.get(workspace.objects(), manifest).file() != null;
+      TaggedFields fields = fields(manifest);
       while (true) {
         VersionRecord entry =
             workspace
                 .commitAll(
                     inserter,
                     catalog ->
-                        withStatus(catalog, record(catalog, manifest, bytes, keepsFile), release))
+                        withStatus(
+                            catalog, record(catalog, manifest, bytes, keepsFile, fields), release))
                 .getFirst();
         if (entry.change() instanceof CatalogChange.VersionAdded added) {
           ManifestCopies.save(workspace, manifest);
@@ -110,6 +113,16 @@ record Finishing(
     } catch (InvalidObjectException | IllegalArgumentException e) {
       throw new LibraryException("the received data is not a valid version: " + e.getMessage(), e);
     }
+  }
+
+  /** A client that checks in a disk lacks the parent with which to compare it. */
+  private TaggedFields fields(Fingerprint manifest) throws IOException {
+    Catalog catalog = workspace.catalog();
+    TaggedFields fields = Objects.requireNonNullElse(sent.fields(), TaggedFields.NONE);
+    return sent.isCheckIn()
+        ? new RecordedEdits(workspace, catalog)
+            .addTo(fields, manifest, derivedFrom(catalog), null, null)
+        : fields;
   }
 
   private static List<VersionRecord> withStatus(
@@ -160,7 +173,8 @@ record Finishing(
   }
 
   /** The record that adds the version, or a pin or label that must precede it. */
-  private VersionRecord record(Catalog catalog, Fingerprint manifest, long bytes, boolean keepsFile)
+  private VersionRecord record(
+      Catalog catalog, Fingerprint manifest, long bytes, boolean keepsFile, TaggedFields fields)
       throws IOException {
     if (find(catalog, manifest) != null) {
       throw new AddedMeanwhileException();
@@ -214,7 +228,7 @@ record Finishing(
             null,
             keepsFile || !isConsecutive,
             trust(catalog, added),
-            Objects.requireNonNullElse(sent.fields(), TaggedFields.NONE));
+            fields);
     if (sent.isCheckIn()) {
       return entry;
     }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.patch;
 
+import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.attempt.EvidenceLog;
 import io.intarsia.library.attempt.PatchEvidence;
@@ -7,8 +8,10 @@ import io.intarsia.library.attempt.PatchEvidence.ChangedPackage;
 import io.intarsia.library.attempt.PatchEvidence.KnownAdvisory;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.maintain.agent.ProgramLog;
+import io.intarsia.maintain.rebase.changes.ScriptChanges;
 import io.intarsia.maintain.scan.VersionScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +66,12 @@ final class Evidence {
     List<String> notes = new ArrayList<>();
     List<ChangedPackage> packages = List.of();
     List<String> newDefaults = List.of();
+    List<String> scriptChanges = List.of();
     try {
       if (to != null) {
         packages = changedPackages(library, from, to);
         newDefaults = newDefaults(library.compare(from, to));
+        scriptChanges = scriptChanges(library, from, to);
       }
     } catch (IOException e) {
       notes.add("the versions could not be compared: " + e.getMessage()); // the logs matter most
@@ -81,6 +87,7 @@ final class Evidence {
         fixed(),
         last == null ? List.of() : advisories(last).toList(),
         newDefaults,
+        scriptChanges,
         notes,
         output.toEvidence(),
         EvidenceLog.of(booted == null ? "" : booted.testOutput()),
@@ -126,6 +133,32 @@ final class Evidence {
         .forEach(all::add);
     all.sort(Comparator.comparing(ChangedPackage::name));
     return all;
+  }
+
+  /** Those of the rebase and the update that led to a version, but not those of {@code --run}. */
+  private static List<String> scriptChanges(
+      LibraryServices library, ImageReference from, ImageReference to) throws IOException {
+    Set<String> paths = new TreeSet<>();
+    ImageReference version = to;
+    while (version.name().equals(from.name()) && !version.equals(from)) {
+      VersionSummary summary = library.show(version).summary();
+      String derivedFrom = summary.derivedFrom();
+      if (derivedFrom == null) {
+        break;
+      }
+      ImageReference parent = ImageReference.parse(derivedFrom);
+      if (ImageHistory.isStep(summary, PatchStep.Kind.REBASE)) {
+        paths.addAll(ScriptChanges.between(library, from, version, parent));
+      }
+      if (!ImageHistory.isStep(summary, PatchStep.Kind.UPGRADE)) {
+        break;
+      }
+      if (!changedPackages(library, parent, version).isEmpty()) {
+        paths.addAll(ScriptChanges.between(library, parent, version, null));
+      }
+      version = parent;
+    }
+    return List.copyOf(paths);
   }
 
   private static List<String> newDefaults(Comparison changes) {

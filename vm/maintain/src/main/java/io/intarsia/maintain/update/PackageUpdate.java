@@ -192,6 +192,7 @@ public final class PackageUpdate {
           return new UpdateResult(List.of(), plan.omissions(), null);
         }
         List<String> names = plan.pending().stream().map(each -> each.split(" ", 2)[0]).toList();
+        account.readOriginals(system.files(), names, script::original);
         account.restore(system.files(), names, warn);
         remaining =
             settings != null && plan.isRepeatable()

@@ -28,6 +28,7 @@ final class UpdateScript {
   private static final String INSTALL_FAILED =
       "the image's package manager could not install the updates";
   private static final int MAX_INDEXES = 200;
+  private static final int MAX_ORIGINAL_BYTES = 1 << 20;
 
   private final ScriptDirectory directory;
   private final String functions;
@@ -138,6 +139,14 @@ final class UpdateScript {
             .collect(Collectors.toSet());
     downloads.withPackages(names, () -> run("download", INSTALL_FAILED));
     return run("upgrade", INSTALL_FAILED);
+  }
+
+  /** The text of a file in a package that was just installed; null if it is not at hand. */
+  @Nullable String original(String packageName, String path) throws IOException {
+    return functions.equals("apt.sh")
+            && directory.runSilently(SCRIPT, List.of(functions, "original", packageName, path)) == 0
+        ? directory.readCache("original", MAX_ORIGINAL_BYTES)
+        : null;
   }
 
   private UpdatePlan run(String task, String summary) throws IOException {

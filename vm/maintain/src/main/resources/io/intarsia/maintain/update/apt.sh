@@ -209,6 +209,14 @@ download() {
   cd archives && apt -o APT::Sandbox::User=root download $(sed -n 's/^install \(.*\) /\1=/p' ../plan) 3>&-
 }
 
+# apt keeps no copy of a package from a local source.
+original() { # PACKAGE PATH
+  version=$(dpkg-query -Wf '${Version}' "$1") || return
+  archive=archives/${1%:*}_$(echo "$version" | sed 's/:/%3a/')_
+  test -e "$archive"*.deb || (cd archives && apt -o APT::Sandbox::User=root download "$1=$version") || return
+  dpkg-deb --fsys-tarfile "$archive"*.deb | tar -xO ".$2" >original
+}
+
 upgrade() {
   apply_pins && apt $(cat method) 3>&- &&
     { test ! -s kernels || dpkg --purge $(cat kernels) 3>&-; } &&

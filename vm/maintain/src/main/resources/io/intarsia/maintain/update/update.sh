@@ -1,5 +1,6 @@
 # Updates a system from its own repositories. The script $1 defines the functions plan, download,
 # upgrade and installed. The tasks in $2 are the first three; the working directory is kept in between.
+# For apt, the task 'original PACKAGE PATH' extracts a file to 'original' in that directory.
 # No lists are fetched if it has the file 'fetched', unless /run/packages/stale exists.
 # /run/packages/withdrawn lists what must not be installed, one per line: NAME VERSION.
 # If /run/packages/security exists, only security updates and what they need are installed or reported.
@@ -27,6 +28,8 @@ if test "$2" = plan; then
   plan
 elif test "$2" = download; then
   download
+elif test "$2" = original; then
+  original "$3" "$4"
 else
   before=$(installed)
   upgrade || exit

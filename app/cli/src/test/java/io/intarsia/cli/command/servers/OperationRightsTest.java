@@ -383,6 +383,8 @@ class OperationRightsTest {
         "Inspection.unbootable(ImageReference)",
         user -> user.library.inspection().unbootable(SECRET));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
+    addRule(
+        READER, "Library.editedFiles(ImageReference)", user -> user.library.editedFiles(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
     addRule(
         READER,
@@ -770,7 +772,7 @@ class OperationRightsTest {
           EvidenceLog log = EvidenceLog.of("log");
           var evidence =
               new PatchEvidence(
-                  List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log);
+                  List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), log, log, log);
           user.releases().recordEvidence("secret", id, EvidenceCodec.encode(evidence));
         });
     addRule(

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -48,7 +49,7 @@ public final class ChangeAccount {
   private final Changes changes;
   private final FileLocks ourLocks;
   private final FileLocks locks;
-  private final PastEdits past;
+  private final OwnChanges own;
   private final Merge merge;
   private final Map<String, PathConflict> planned = new HashMap<>();
 
@@ -76,7 +77,7 @@ public final class ChangeAccount {
     this.trees = trees;
     this.image = ours;
     this.changes = changes;
-    this.past = new PastEdits(library, trees, ours.version());
+    this.own = new OwnChanges(changes);
     this.ourLocks = FileLocks.read(library, trees, ours);
     this.locks = mergeLocks.apply(ourLocks);
     this.merge = merge;
@@ -86,11 +87,11 @@ public final class ChangeAccount {
   public static ChangeAccount ofUpdate(Library library, OpenTrees trees, ImageReference version)
       throws IOException {
     GuestSystem system = GuestSystem.open(library, trees, version, null);
-    Side side = new Side(system);
+    Side side = new Side(library, system);
     Merge none =
         new Merge(new MergePlan(List.of(), List.of(), List.of()), Set.of(), _ -> false, null);
     return new ChangeAccount(
-        library, trees, system, new Changes(side, side, side, false), own -> own, none);
+        library, trees, system, new Changes(side, side, side, false), locks -> locks, none);
   }
 
   public static ChangeAccount ofRebase(ThreeTrees trees, Merge merge) throws IOException {
@@ -98,16 +99,16 @@ public final class ChangeAccount {
     FileLocks theirs = FileLocks.read(trees.library(), trees.open(), trees.theirSystem());
     Changes changes =
         new Changes(
-            new Side(trees.commonSystem()),
-            new Side(trees.ourSystem()),
-            new Side(trees.theirSystem()),
+            new Side(trees.library(), trees.commonSystem()),
+            new Side(trees.library(), trees.ourSystem()),
+            new Side(trees.library(), trees.theirSystem()),
             trees.isRebuilt());
     return new ChangeAccount(
         trees.library(),
         trees.open(),
         trees.ourSystem(),
         changes,
-        own -> own.merge(common, theirs),
+        locks -> locks.merge(common, theirs),
         merge);
   }
 
@@ -131,8 +132,31 @@ public final class ChangeAccount {
     Set<String> names = new HashSet<>(packages);
     packages.forEach(name -> names.add(name.replaceFirst("[:.][^:.]*$", "")));
     new Restoration(
-            changes, past, files, path -> isInConflict(path) || merge.migrated.contains(path))
+            changes, own, files, path -> isInConflict(path) || merge.migrated.contains(path))
         .run(names, merge.resolution == Conflict.Resolution.OURS, warnings);
+  }
+
+  /** Gives the text of a file in the installed version of a package; null if it is not at hand. */
+  @FunctionalInterface
+  public interface Originals {
+    @Nullable String read(String packageName, String path) throws IOException;
+  }
+
+  /**
+   * Gets the packages' copies of the edited configuration files that an update has changed. Without
+   * them, every line of such a file counts as the owner's.
+   */
+  public void readOriginals(ImageFiles files, Collection<String> packages, Originals originals)
+      throws IOException {
+    Side ours = changes.ours();
+    for (String name : packages) {
+      for (String path : ours.shipped().pathsOf(Set.of(name.replaceFirst(":.*", "")))) {
+        if (ours.isEditedConfiguration(path)
+            && !Objects.equals(ours.text(path), files.read(path, Side.MAX_TEXT_BYTES))) {
+          own.addOriginal(path, originals.read(name, path));
+        }
+      }
+    }
   }
 
   private boolean isInConflict(String path) {
@@ -152,8 +176,8 @@ public final class ChangeAccount {
   public List<Conflict> check(ImageReference version, Consumer<String> warnings)
       throws IOException {
     GuestSystem system = GuestSystem.open(library, trees, version, image.layout());
-    Side result = new Side(system);
-    ResultCheck check = new ResultCheck(changes, result, past, ourLocks);
+    Side result = new Side(library, system);
+    ResultCheck check = new ResultCheck(changes, result, own, ourLocks);
     SortedMap<String, Conflict> conflicts = new TreeMap<>();
     for (Conflict each : plannedConflicts()) {
       String path = SystemFiles.text(each.path());
@@ -189,11 +213,13 @@ public final class ChangeAccount {
     }
     warn(
         warnings,
-        "the upgrade replaced or removed modified configuration files, and saved the image's copies as",
+        "the upgrade replaced or removed modified configuration files, and saved the image's copies"
+            + " as",
         check.saved);
     warn(
         warnings,
-        "the upgrade moved or deleted these files, which the image had added or changed; the previous version has them",
+        "the upgrade moved or deleted these files, which the image had added or changed; the"
+            + " previous version has them",
         check.moved);
     return List.copyOf(conflicts.values());
   }

@@ -21,8 +21,8 @@ public final class ChangedPaths {
     List<String> changed = new ArrayList<>();
     try (OpenTrees trees = library.openTrees()) {
       GuestSystem system = GuestSystem.open(library, trees, before, null);
-      Side one = new Side(system);
-      Side other = new Side(GuestSystem.open(library, trees, after, system.layout()));
+      Side one = new Side(library, system);
+      Side other = new Side(library, GuestSystem.open(library, trees, after, system.layout()));
       for (String path : paths) {
         String raw = RawText.encode(path);
         if (!EntryDifference.equalsIgnoringTimes(one.at(raw), other.at(raw))) {

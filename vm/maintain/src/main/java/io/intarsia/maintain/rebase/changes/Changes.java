@@ -37,13 +37,20 @@ record Changes(Side common, Side ours, Side theirs, boolean isRebuilt) {
   }
 
   /** Whether somebody has removed a file's capabilities, and nobody has given it new ones. */
-  boolean staysWithoutCapabilities(String path, PastEdits past) throws IOException {
+  boolean staysWithoutCapabilities(String path) throws IOException {
     if (setIn(ours, path) != null) {
       return Permissions.lostCapabilities(common.at(path), ours.at(path));
     }
     return changedIn(theirs, path) == null
-        ? past.haveRemovedCapabilities(path, ours)
+        ? hasLostCapabilities(ours, path)
         : Permissions.lostCapabilities(common.at(path), theirs.at(path));
+  }
+
+  private static boolean hasLostCapabilities(Side side, String path) throws IOException {
+    DirectoryEntry entry = side.at(path);
+    return entry != null
+        && !Permissions.of(entry).attributes().containsKey(Permissions.CAPABILITIES)
+        && side.edits().withoutCapabilities().contains(side.files().resolveParent(path));
   }
 
   /** Whether a side's file, or its absence, is an administrator's work rather than a package's. */
@@ -52,7 +59,7 @@ record Changes(Side common, Side ours, Side theirs, boolean isRebuilt) {
       return side.isEdited(path, common);
     }
     return !StateFile.belongsToPrograms(path)
-        && !Places.looksGenerated(side, path)
+        && !Places.isDerived(side, path)
         && !(side.at(path) == null && common.ships(path));
   }
 

@@ -1,11 +1,15 @@
 package io.intarsia.maintain.rebase.changes;
 
-import java.util.HashMap;
+import io.intarsia.library.edited.LineCounts;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether a text has the lines that somebody added, and lacks those that they removed. */
 final class Lines {
+  private static final Pattern SETTING =
+      Pattern.compile("([\\w.-]++)(\\s*+=.*|\\s++((?i)yes|no|on|off|true|false|\\d++))");
+
   private Lines() {}
 
   /**
@@ -21,9 +25,9 @@ final class Lines {
     if (result == null || before == null || changed == null) {
       return false;
     }
-    Map<String, Integer> found = gains(before, result);
-    Map<String, Integer> others = gains(before, other == null ? before : other);
-    return gains(before, changed).entrySet().stream()
+    Map<String, Integer> found = LineCounts.gains(before, result);
+    Map<String, Integer> others = LineCounts.gains(before, other == null ? before : other);
+    return LineCounts.gains(before, changed).entrySet().stream()
         .allMatch(line -> {
           int gain = line.getValue();
           int actual = found.getOrDefault(line.getKey(), 0);
@@ -34,26 +38,22 @@ final class Lines {
         });
   }
 
-  /** Whether a line that {@code changed} added or removed, and {@code kept} too, is as before. */
-  static boolean undo(String result, String before, String changed, String kept) {
-    Map<String, Integer> still = gains(before, kept);
-    Map<String, Integer> found = gains(before, result);
-    return gains(before, changed).entrySet().stream()
-        .anyMatch(line ->
-            line.getValue() * (long) still.getOrDefault(line.getKey(), 0) > 0
-                && line.getValue() * (long) found.getOrDefault(line.getKey(), 0) <= 0);
+  /** Whether a text has this line as a comment. */
+  static boolean isCommentIn(String text, String line) {
+    return text.lines()
+        .map(String::strip)
+        .anyMatch(each -> each.startsWith("#") && each.replaceFirst("^#+\\s*", "").equals(line));
   }
 
-  /** How much more often each line occurs; never zero. */
-  private static Map<String, Integer> gains(String before, String after) {
-    Map<String, Integer> gains = new HashMap<>();
-    after.lines().forEach(line -> gains.merge(line.strip(), 1, Integer::sum));
-    before.lines().forEach(line -> gains.merge(line.strip(), -1, Integer::sum));
-    gains.entrySet().removeIf(line -> line.getValue() == 0 || isComment(line.getKey()));
-    return gains;
+  /** Whether a line has a form such as {@code NAME=VALUE} or {@code NAME yes}. */
+  static boolean isSetting(String line) {
+    return SETTING.matcher(line).matches();
   }
 
-  private static boolean isComment(String line) {
-    return line.isEmpty() || line.equals("#") || line.startsWith("# ");
+  /** Whether a line starts with the name of a setting. */
+  static boolean sets(String line, String name) {
+    return line.regionMatches(true, 0, name, 0, name.length())
+        && line.length() > name.length()
+        && " \t=".indexOf(line.charAt(name.length())) >= 0;
   }
 }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Redoes in a mounted system the changes that packages and their scripts have undone. */
-record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<String> isSettled) {
+record Restoration(Changes changes, OwnChanges own, ImageFiles files, Predicate<String> isSettled) {
   private static final int EXECUTABLE = 0111;
   private static final int[] NO_ATTRIBUTE = {
     SystemCallException.ENODATA, SystemCallException.EOPNOTSUPP
@@ -62,7 +62,7 @@ record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<
       if (changes.isUnchecked(path)) {
         continue;
       }
-      if (prefersOurs && isOurs(path)) {
+      if (prefersOurs && (isOurs(path) || isUndone(path))) {
         restoreContent(ours, path);
       }
       if (!isSettled.test(path) && restoreAttributes(path)) {
@@ -79,6 +79,12 @@ record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<
   private boolean isOurs(String path) throws IOException {
     return !changes.ours().hasSameContent(changes.common(), path)
         || (changes.ours().ships(path) && changes.theirs().hasSameContent(changes.common(), path));
+  }
+
+  /** Whether an edited configuration file has lost a change, which may be older than the base. */
+  private boolean isUndone(String path) throws IOException {
+    return changes.ours().isEditedConfiguration(path)
+        && own.isConfigurationUndone(path, files.read(path, Side.MAX_TEXT_BYTES));
   }
 
   private void addRestricted(String directory, Set<String> paths, int depth) throws IOException {
@@ -112,7 +118,7 @@ record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<
       files.delete(path);
     } else if (path.equals(side.files().resolveParent(path))
         && (parent.isEmpty() || (files.isDirectory(parent) && files.resolve(parent).equals(parent)))
-        && !hasChange(side, path)) {
+        && (!hasChange(side, path) || isUndone(path))) {
       MergePlan copy = new MergePlan(List.of(), List.of(new Change.Copy(path, entry)), List.of());
       new MergeApplier(side.files()).run(copy, files, Progress.none());
     }
@@ -139,7 +145,7 @@ record Restoration(Changes changes, PastEdits past, ImageFiles files, Predicate<
     if (now != null
         && now.isFile()
         && files.attempt(NO_ATTRIBUTE, Call.GETXATTR, path, name)
-        && changes.staysWithoutCapabilities(path, past)) {
+        && changes.staysWithoutCapabilities(path)) {
       files.call(Call.REMOVEXATTR, path, name);
     }
   }

@@ -26,7 +26,7 @@ final class ResultCheck {
   private final Side ours;
   private final Side theirs;
   private final Side result;
-  private final PastEdits past;
+  private final OwnChanges own;
   private final FileLocks locks;
   private final SortedSet<String> changed;
   private final Set<ContentId> written = new HashSet<>();
@@ -36,13 +36,13 @@ final class ResultCheck {
 
   final List<String> moved = new ArrayList<>();
 
-  ResultCheck(Changes changes, Side result, PastEdits past, FileLocks locks) throws IOException {
+  ResultCheck(Changes changes, Side result, OwnChanges own, FileLocks locks) throws IOException {
     this.changes = changes;
     this.common = changes.common();
     this.ours = changes.ours();
     this.theirs = changes.theirs();
     this.result = result;
-    this.past = past;
+    this.own = own;
     this.locks = locks;
     this.changed = ours.differences(result, changes::isUnchecked);
     for (String path : changed) {
@@ -73,19 +73,26 @@ final class ResultCheck {
     if (our == null && ours.ships(path)) {
       return changes.staysDeleted(path);
     }
+    if (RecordFile.of(path) != null) {
+      return lacksAccounts(ours, path) || Privileges.areRegained(changes, result, path);
+    }
+    if (our != null && now != null && isEditedConfiguration(path)) {
+      boolean isReset =
+          ours.ships(path) && theirs.hasSameContent(common, path) && !result.isEdited(path, result);
+      return (isReset || own.isConfigurationUndone(path, result.text(path)))
+          && !isSaved(path, our, SAVED.subList(0, 1));
+    }
     if (!isOwn && !theirs.hasSameContent(common, path)) {
       return false;
-    }
-    if (RecordFile.of(path) != null) {
-      return lacksAccounts(ours, path);
     }
     if (our == null) {
       return !result.ships(path)
           && changes.isAdministered(ours, path)
-          && !Places.looksGenerated(result, path)
-          && (isOwn || past.areUndone(path, ours, result));
+          && !Places.isDerived(result, path)
+          && (isOwn || own.isEditUndone(path, result));
     }
-    if (ours.ships(path) && !ours.isEdited(path, common)) {
+    if ((ours.ships(path) || ours.shipped().isConfiguration(path))
+        && !ours.isEdited(path, common)) {
       return false;
     }
     if (now == null ? wasPutAside(path, our, isOwn) : hasChange(ours, theirs, path)) {
@@ -98,9 +105,16 @@ final class ResultCheck {
       return true;
     }
     return !StateFile.belongsToPrograms(path)
-        && !(Places.looksGenerated(ours, path)
-            && (now == null || Places.looksGenerated(result, path)))
-        && ((isOwn && !mayBeFromOwnPackage(path)) || past.areUndone(path, ours, result));
+        && !(Places.isDerived(ours, path) && (now == null || Places.isDerived(result, path)))
+        && ((isOwn && !mayBeFromOwnPackage(path))
+            || isEditedConfiguration(path)
+            || own.isEditUndone(path, result));
+  }
+
+  /** Some packages mark as configuration what their own programs compile, such as policies. */
+  private boolean isEditedConfiguration(String path) throws IOException {
+    return ours.isEditedConfiguration(path)
+        && !(path.startsWith("/etc/") && StateFile.belongsToPrograms(path));
   }
 
   /** Whether the base has no such file, and a package that it lacks too has been updated. */
@@ -190,7 +204,7 @@ final class ResultCheck {
       return false;
     }
     if (changes.isAdministered(theirs, path)) {
-      return their != null || !Places.looksGenerated(result, path);
+      return their != null || !Places.isDerived(result, path);
     }
     return !wasMerged && result.hasSameContent(ours, path) && !path.matches("/(boot|efi)/.*");
   }
@@ -215,7 +229,7 @@ final class ResultCheck {
             result.text(path), common.text(path), side.text(path), other.text(path));
   }
 
-  /** Scripts change the fields of accounts with the system's tools, so only their names count. */
+  /** Scripts may change the fields of accounts, unless that grants {@link Privileges}. */
   private boolean lacksAccounts(Side side, String path) throws IOException {
     Set<String> added = accounts(side, path);
     added.removeAll(accounts(common, path));

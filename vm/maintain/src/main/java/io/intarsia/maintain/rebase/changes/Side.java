@@ -1,7 +1,10 @@
 package io.intarsia.maintain.rebase.changes;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.Library;
 import io.intarsia.library.compare.EntryDifference;
+import io.intarsia.library.edited.EditedFiles;
+import io.intarsia.library.edited.FileEdit;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.maintain.rebase.dpkg.DpkgDatabase;
@@ -27,9 +30,12 @@ final class Side {
 
   private final ImageReference version;
   private final SystemFiles files;
+  private final Library library;
   private @Nullable ShippedFiles shipped;
+  private @Nullable EditedFiles edits;
 
-  Side(GuestSystem system) {
+  Side(Library library, GuestSystem system) {
+    this.library = library;
     this.version = system.version();
     this.files = system.files();
   }
@@ -75,6 +81,24 @@ final class Side {
               : new DpkgShippedFiles(files);
     }
     return shipped;
+  }
+
+  EditedFiles edits() throws IOException {
+    if (edits == null) {
+      edits = library.editedFiles(version);
+    }
+    return edits;
+  }
+
+  /** What the recorded edits have done to a file. */
+  FileEdit edit(String path) throws IOException {
+    return edits().of(files.resolveParent(path));
+  }
+
+  /** Whether an existing configuration file differs from its package's. */
+  boolean isEditedConfiguration(String path) throws IOException {
+    String real = files.resolveParent(path);
+    return shipped().isConfiguration(real) && shipped().isEdited(real);
   }
 
   boolean ships(String path) throws IOException {

@@ -3,6 +3,7 @@ package io.intarsia.maintain.rebase.files;
 import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,9 @@ public enum StateFile {
   DERIVED_SETTINGS(
       Kind.SCRIPTED,
       "/etc/(alternatives|rc.\\.d|ssl/certs|console-setup|crypto-policies/(back-ends|state)"
-          + "|selinux/[^/]+)/.*|/etc/init\\.d/\\.depend\\..*|/(etc|var)/\\.updated|/\\.autorelabel"),
+          + "|selinux/[^/]+)/.*|/etc/apt/apt\\.conf\\.d/01autoremove-(kernels|postgresql)"
+          + "|/etc/(sgml|xml)/catalog.*|/etc/texmf/(ls-R|web2c/texmf\\.cnf)"
+          + "|/etc/init\\.d/\\.depend\\..*|/(etc|var)/\\.updated|/\\.autorelabel"),
 
   LIBRARIES(
       "ldconfig",
@@ -156,6 +159,13 @@ public enum StateFile {
   /** Never taken from the base: the system's identity, history and package databases. */
   public static boolean isExcluded(String path) {
     return find(Kind.EXCLUDED, path) != null;
+  }
+
+  /** Whether it changes with nearly every run of a package manager, and is no setting. */
+  public static boolean isRoutine(String path) {
+    return isCache(path)
+        || Stream.of(TEMPORARY, LOGS, ETCKEEPER, PACKAGE_DATABASES, BACKUP_COPIES)
+            .anyMatch(rule -> rule.paths.matcher(path).matches());
   }
 
   /** Renewed by programs when they need it. If both sides changed it, the image's copy stays. */

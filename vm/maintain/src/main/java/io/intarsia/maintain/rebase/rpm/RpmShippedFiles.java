@@ -1,7 +1,9 @@
 package io.intarsia.maintain.rebase.rpm;
 
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.rebase.accounts.Accounts;
+import io.intarsia.maintain.rebase.files.SystemFiles;
 import io.intarsia.maintain.rebase.packages.ShippedFiles;
 import io.intarsia.packages.rpm.RpmFile;
 import io.intarsia.packages.rpm.RpmPackage;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +61,26 @@ public final class RpmShippedFiles implements ShippedFiles {
     return found != null
         && (found.file.isVerified() || found.file.isConfiguration() || !found.file.isRegular())
         && !system.isPristine(found.file);
+  }
+
+  @Override
+  public boolean isConfiguration(String path) {
+    Listed found = listed.get(path);
+    return found != null && found.file.isConfiguration();
+  }
+
+  @Override
+  public @Nullable String original(String path) {
+    return null;
+  }
+
+  @Override
+  public boolean hasShippedText(String path, String text) throws IOException {
+    Listed found = listed.get(path);
+    return found != null
+        && HexFormat.of()
+            .formatHex(MessageDigests.of(found.file.algorithm()).digest(SystemFiles.bytes(text)))
+            .equals(found.file.digest());
   }
 
   @Override
