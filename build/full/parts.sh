@@ -143,6 +143,11 @@ hardened() {
   interop/hardened/compare.sh "$scratch/hardened"
 }
 
+services() {
+  once point-release point_release
+  interop/services/patch.sh "$scratch/point-release/debian.raw"
+}
+
 # hardened_family DIR
 hardened_family() {
   interop/hardened/prepare.sh "$scratch/point-release/debian.raw" "$1"
@@ -356,6 +361,7 @@ part teams/local "$bootstrap osv" 'program interop/teams interop/builders' 'prog
 part teams/guide "$bootstrap osv jq:jq" \
   'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
 part hardened "$bootstrap" 'program interop/hardened interop/teams/pending.sh interop/builders' 'program hardened'
+part services "$bootstrap jq:jq" 'program interop/services interop/teams/pending.sh interop/builders' 'program services'
 
 needs="$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl"
 cloud='program interop/openstack interop/src/test/resources/dpkg-system.sh'
