@@ -105,7 +105,11 @@ record Finishing(
             new LateAncestors(workspace)
                 .arrived(added.id(), sent.id(), missingAncestors(added.derivedFrom()));
           }
-          return new Received(name, (int) added.id().number(), true, HoldReason.in(entry.fields()));
+          HoldReason held = HoldReason.in(entry.fields());
+          if (held != null && held.isFailure() && release.replaces()) {
+            held = run(manifest, common).held();
+          }
+          return new Received(name, (int) added.id().number(), true, held);
         }
       }
     } catch (AddedMeanwhileException e) {
@@ -156,7 +160,7 @@ record Finishing(
       }
       isKnown |= siblings.contains(version.created());
     }
-    if (!isKnown) {
+    if (!isKnown && !hadSibling(catalog, image, siblings)) {
       throw new LibraryException(
           "the name '"
               + name
@@ -164,6 +168,20 @@ record Finishing(
               + " NAME");
     }
     return null;
+  }
+
+  /** A removed version counts only if the name has not been used afresh since its removal. */
+  private static boolean hadSibling(Catalog catalog, Image image, Set<Instant> siblings)
+      throws IOException {
+    List<Version> versions = catalog.versions(image.id(), true);
+    long first =
+        versions.stream().filter(Version::present).mapToLong(Version::recordNumber).min().orElse(0);
+    RecordAuthor arrival = catalog.author(first);
+    return arrival != null
+        && versions.stream()
+            .filter(each -> siblings.contains(each.created()))
+            .map(Version::removedAt)
+            .anyMatch(removal -> removal != null && removal.isAfter(arrival.at()));
   }
 
   /** Identifies a check-in, so that a retry after a lost response does not repeat it. */

@@ -62,9 +62,7 @@ record ReceivedRelease(
   /** The records that bring such a version up to date. */
   List<VersionRecord> update(Catalog catalog, Version version) throws IOException {
     Image image = Objects.requireNonNull(catalog.image(version.id().imageId()));
-    ReleaseRequest request = sent.release();
-    if (request != null
-        && request.replace()
+    if (replaces()
         && isRetry(catalog, version)
         && !new ReleaseStates(catalog).isPinnedByUser(image)) {
       workspace.permissions().requireRelease(image);
@@ -73,6 +71,12 @@ record ReceivedRelease(
     }
     return ReceivedStatus.of(workspace, sent, keepsDefault || ofExisting(catalog, version) != null)
         .ofExisting(workspace, catalog, version);
+  }
+
+  /** Whether the user wants the version released, whatever it lacks. */
+  boolean replaces() {
+    ReleaseRequest request = sent.release();
+    return request != null && request.replace();
   }
 
   private boolean isRetry(Catalog catalog, Version version) throws IOException {

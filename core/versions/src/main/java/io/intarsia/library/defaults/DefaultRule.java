@@ -70,10 +70,13 @@ public record DefaultRule(Workspace workspace, Catalog catalog) {
     if (wanted != null && wanted != Cause.REBASE) {
       return wanted;
     }
-    if (new ReleaseStates(catalog).isPinnedByUser(image)
-        && (!hasRelease
-            || ReleaseRules.follows(version.id, version.created, current, workspace.now()))) {
+    boolean isNewer = ReleaseRules.follows(version.id, version.created, current, workspace.now());
+    boolean isDue = !hasRelease || isNewer;
+    if (new ReleaseStates(catalog).isPinnedByUser(image) && (isDue || version.request.replace())) {
       return Cause.PINNED;
+    }
+    if (!isDue && version.request.replace()) {
+      return Cause.OUTDATED; // an older version can replace the default only once it is stored
     }
     boolean changesCandidate =
         !hasRelease && version.sources.stream().anyMatch(each -> each.id().imageId() == image.id());

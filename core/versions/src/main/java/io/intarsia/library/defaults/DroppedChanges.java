@@ -19,6 +19,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,12 @@ record DroppedChanges(
     }
     History history =
         request.history() == null ? Ancestry.of(catalog, version.sources()) : request.history();
-    List<Version> contained = ownVersions(Set.copyOf(history.contained()));
+    // The sender may have only the last part of the history.
+    Set<Long> times = new HashSet<>(history.contained());
+    if (request.history() != null) {
+      times.addAll(Ancestry.of(catalog, ownVersions(times)).contained());
+    }
+    List<Version> contained = ownVersions(times);
     if (history.settled().contains(Ancestry.millis(current))
         || contained.stream()
             .anyMatch(each -> Arrays.equals(each.manifest(), current.manifest()))) {

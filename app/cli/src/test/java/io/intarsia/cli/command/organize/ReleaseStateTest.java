@@ -331,6 +331,21 @@ class ReleaseStateTest {
   }
 
   @Test
+  void aRemovedVersionIdentifiesItsImageUntilTheNameIsUsedAfresh() {
+    String copy = "--store ~/copy ";
+    run("add web", "push web ~/copy", copy + "add web", copy + "remove web@1");
+    run("add web", "push web ~/copy", copy + "remove web --all", copy + "add web", "add web");
+    assertThat(Run.at(home, words("push web ~/copy")).err()).contains("a different image");
+  }
+
+  @Test
+  void aPushWithReplaceReleasesAVersionThatIsOlderThanTheDefault() {
+    String copy = "--store ~/copy ";
+    run("add web", "push web ~/copy", "add web", copy + "add web", "push web ~/copy --replace");
+    assertThat(states(copy)).isEqualTo("released released* released");
+  }
+
+  @Test
   void aPinAtTheDestinationOutranksTheSendersRelease() throws IOException {
     run("add web", "push web ~/copy", "--store ~/copy default web@1");
     addHeldBack();
