@@ -663,6 +663,50 @@ class PatchRunTest {
     assertThat(patch()).isEqualTo("current candidate candidate released");
   }
 
+  private ImageReference keptEdit(ImageReference parent) throws IOException {
+    Map<String, Integer> packages = world.read(parent);
+    packages.put("kept", versionCount());
+    return world.store(
+        CheckInRequest.builder(parent.name()).derivedFrom(parent).keepDefault(true), packages);
+  }
+
+  @Test
+  void waitsOnlyForAUsersCandidateOfTheCurrentRelease() throws IOException {
+    ImageReference first = keptEdit(defaultOf("web"));
+    publish("web");
+    publish("shop");
+    assertThat(patch()).isEqualTo("current candidate released current");
+    assertThat(patch(DEFAULTS, List.of("shop"))).isEqualTo("current");
+    assertThat(alerts())
+        .filteredOn(each -> each.kind() == Alert.Kind.PATCH)
+        .singleElement()
+        .asString()
+        .contains("intarsia default " + first);
+
+    ImageReference second = keptEdit(defaultOf("web"));
+    library.setDefault("web", Objects.requireNonNull(second.version()));
+    assertThat(alerts()).noneMatch(each -> each.kind() == Alert.Kind.PATCH);
+    assertThat(patch()).isEqualTo("current released released current");
+    assertThat(world.read(defaultOf("web"))).containsEntry("web", 2).containsKey("kept");
+
+    keptEdit(second);
+    publish("web");
+    assertThat(patch()).as("after a lost race").isEqualTo("current released released current");
+  }
+
+  @Test
+  void doesNotOvertakeACandidateThatIsAddedDuringTheRun() throws IOException {
+    publish("db");
+    world.meanwhile =
+        _ -> {
+          world.meanwhile = _ -> {};
+          keptEdit(defaultOf("db"));
+        };
+    assertThat(patch()).endsWith("candidate");
+    library.remove(ImageReference.parse("db@2"), false);
+    assertThat(patch()).endsWith("released");
+  }
+
   @Test
   void carriesTheUsersChangesOverToEachNewDownload() throws IOException {
     edit(BASE, BASE, packages -> packages.put("mine", 1));

@@ -290,7 +290,18 @@ public final class AlertRules {
     for (ImageStatus status : overview.statuses().values()) {
       ImageSummary image = status.image();
       String problem = status.status().problem();
-      if (!problem.isEmpty() && (user.administrator() || image.owner().equals(user.name()))) {
+      boolean isOwn = user.administrator() || image.owner().equals(user.name());
+      if (isOwn && status.awaited() != null) {
+        String candidate = image.name() + "@" + status.awaited();
+        alerts.add(
+            new Alert(
+                Kind.PATCH,
+                image.id() + "@" + status.awaited(),
+                image.name(),
+                "is not patched until you release or remove the candidate " + candidate + ".",
+                List.of("images", image.name()),
+                "intarsia default " + candidate));
+      } else if (isOwn && !problem.isEmpty()) {
         alerts.add(
             new Alert(
                 Kind.PATCH,

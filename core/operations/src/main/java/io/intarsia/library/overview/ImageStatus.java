@@ -1,5 +1,6 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.ReleaseState;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the latest attempt of {@code patch}, if it has left the default version with a
  *     problem and the user may see it
  * @param fallback the release to go back to, if the default version's own base was withdrawn
+ * @param awaited the number of a user's candidate for which {@code patch} waits
  */
 public record ImageStatus(
     ImageSummary image,
@@ -36,7 +38,8 @@ public record ImageStatus(
     @Nullable VersionSummary newer,
     @Nullable OutdatedImage outdated,
     @Nullable PatchAttempt attempt,
-    @Nullable ImageReference fallback) {
+    @Nullable ImageReference fallback,
+    @Nullable Integer awaited) {
 
   private static final VersionStatus.Fixable NOTHING = new VersionStatus.Fixable(0, 0, 0, 0, 0);
 
@@ -66,7 +69,26 @@ public record ImageStatus(
             : null,
         outdated != null && outdated.base().equals(outdated.withdrawn())
             ? fallback(lists, image, outdated)
-            : null);
+            : null,
+        awaited(lists, image, current));
+  }
+
+  private static @Nullable Integer awaited(VersionLists lists, Image image, Version current)
+      throws IOException {
+    if (image.chosenDefault() == null || !lists.readable().permissions().isWriter(image)) {
+      return null;
+    }
+    for (PatchAttempt latest : lists.catalog().attempts(image.id(), 1)) {
+      Integer number = latest.result() == PatchAttempt.Result.CANDIDATE ? latest.to() : null;
+      Version version =
+          number == null ? null : lists.catalog().version(new VersionId(image.id(), number));
+      HoldReason held =
+          version == null || !version.present() ? null : lists.states().holdReason(version);
+      if (held != null && held.awaitsApproval(current.id().number())) {
+        return number;
+      }
+    }
+    return null;
   }
 
   private static Version version(VersionLists lists, Image image, @Nullable Long number)

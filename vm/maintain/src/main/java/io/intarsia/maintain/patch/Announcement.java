@@ -22,7 +22,7 @@ final class Announcement {
 
   void add(Verdict verdict) throws IOException {
     VersionSummary version = verdict.version();
-    if (version != null && !verdict.result().isFailure()) {
+    if (version != null && version.status().patchStep() != null && !verdict.result().isFailure()) {
       releases.recordRun(run, List.of(version.reference()), /* isFinished= */ false);
       isEmpty = false;
     }

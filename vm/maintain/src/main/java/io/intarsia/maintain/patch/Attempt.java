@@ -206,8 +206,18 @@ final class Attempt {
         .map(each -> repeat(Verdict.without(Result.REJECTED, each.reason())));
   }
 
-  /** The tested version that {@code --keep-default} has left for the user to release or remove. */
+  /** The version that {@code --keep-default} has left for the user to release or remove. */
   Optional<VersionSummary> awaitingApproval() throws IOException {
+    Optional<VersionSummary> own = testedCandidate();
+    return own.isPresent() ? own : usersCandidate();
+  }
+
+  /** One that another command has added to the current release. */
+  Optional<VersionSummary> usersCandidate() throws IOException {
+    return VersionSummary.awaitingApproval(library.versions(from.name()));
+  }
+
+  private Optional<VersionSummary> testedCandidate() throws IOException {
     Optional<Integer> number =
         releases.attempts(from.name(), SEARCHED).stream()
             .filter(each -> each.from() == fromNumber() && each.to() != null)
@@ -220,6 +230,7 @@ final class Attempt {
         : library.versions(from.name()).stream()
             .filter(each -> each.version() == number.get())
             .filter(each -> each.status().state().wasNeverReleased())
+            .filter(each -> each.status().patchStep() != null)
             .findAny();
   }
 

@@ -136,14 +136,6 @@ public final class ImageHistory {
         .findFirst();
   }
 
-  /** The newest candidate that a user has added since the default version. */
-  Optional<VersionSummary> usersCandidate() {
-    return versions.values().stream()
-        .filter(each -> each.version() > current.version() && each.removed() == null)
-        .filter(each -> state(each) == ReleaseState.CANDIDATE && each.status().patchStep() == null)
-        .findFirst();
-  }
-
   /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
   List<ImageReference> obsolete(VersionSummary latest) {
     Set<VersionSummary> needed = new HashSet<>(lineage(current));

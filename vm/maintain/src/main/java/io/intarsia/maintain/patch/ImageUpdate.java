@@ -65,7 +65,7 @@ final class ImageUpdate {
       rollbacks.add(history);
     }
     ImageReference source = newBase != null || !options.refreshes() ? newBase : newDownload();
-    history
+    attempt
         .usersCandidate()
         .ifPresent(candidate ->
             gate.notes()
@@ -384,6 +384,10 @@ final class ImageUpdate {
     }
     if (options.keepsDefault()) {
       return Verdict.candidate(summary(reference));
+    }
+    Optional<VersionSummary> addedMeanwhile = attempt.usersCandidate();
+    if (addedMeanwhile.isPresent()) {
+      return Verdict.candidate(addedMeanwhile.get());
     }
     ReleaseState state = version.status().state();
     ReleaseState expected =

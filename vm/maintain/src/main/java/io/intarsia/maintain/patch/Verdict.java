@@ -31,7 +31,7 @@ record Verdict(
         version.reference() + " was rejected, because " + version.status().reason());
   }
 
-  /** For a version that has passed, and that only the user may release. */
+  /** For a version that only the user may release. */
   static Verdict candidate(VersionSummary version) {
     return new Verdict(
         Result.CANDIDATE,
