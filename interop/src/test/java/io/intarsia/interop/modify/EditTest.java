@@ -404,10 +404,9 @@ class EditTest {
     assertThat(outcomes(words, "touch", "etc/ready")).containsExactly("many-c true", "many-d true");
     assertThat(outcomes(List.of("edit", "many-c", "many-a@1", "--"), "true"))
         .containsExactly("many-c true", "many-a true");
-    assertThat(
-            cli.json(
-                "edit", "--derived-from", "many-a", "--retry", "--message", "all", "--", "false"))
-        .isEmpty();
+    List<Object> retry = List.of("edit", "many-c", "many-d", "--retry", "--message", "all", "--");
+    assertThat(outcomes(retry, "touch", "etc/ready")).isEmpty();
+    assertThat(outcomes(retry, "false")).containsExactly("many-c false", "many-d false");
   }
 
   private static List<String> outcomes(List<Object> words, Object... command) {

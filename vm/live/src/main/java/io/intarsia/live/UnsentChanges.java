@@ -91,6 +91,8 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
             hold == null ? null : HoldReason.Cause.valueOf(hold),
             Boolean.parseBoolean(saved.getProperty("replace")));
     release = seen == null ? release : release.withDefaultSeen(Integer.parseInt(seen));
+    String command = saved.getProperty("command");
+    release = command == null ? release : release.withCommand(command);
     return recipe == null ? release : release.withRecipe(recipe);
   }
 
@@ -114,6 +116,7 @@ public record UnsentChanges(LibraryServices library, LiveImages images) {
     put(saved, "replace", release.replace());
     put(saved, "defaultSeen", release.defaultSeen());
     put(saved, "recipe", release.recipe());
+    put(saved, "command", release.command());
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     saved.store(text, null);
     AtomicFile.replace(file(name), next -> Files.write(next, text.toByteArray()));

@@ -13,10 +13,12 @@ import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionTrust;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.maintain.agent.ProgramLog;
 import io.intarsia.maintain.patch.PatchOperations;
@@ -167,7 +169,10 @@ final class SimulatedOperations implements PatchOperations {
 
   void download(boolean isCandidate) throws IOException {
     store(
-        CheckInRequest.builder(BASE).message(DOWNLOAD).keepDefault(isCandidate),
+        CheckInRequest.builder(BASE)
+            .message(DOWNLOAD)
+            .keepDefault(isCandidate)
+            .release(ReleaseRequest.of(isCandidate ? HoldReason.Cause.PATCH : null, false)),
         Map.of(BUILD, upstream, BASE, 1));
   }
 

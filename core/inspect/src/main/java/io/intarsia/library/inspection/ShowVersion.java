@@ -2,6 +2,7 @@ package io.intarsia.library.inspection;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.cloud.CloudNotes;
+import io.intarsia.library.defaults.Derivation;
 import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.history.RecordedTrust;
 import io.intarsia.library.history.VersionLists;
@@ -61,7 +62,8 @@ public record ShowVersion(Workspace workspace) {
         attachments(image),
         file(manifest),
         trust,
-        workspace.permissions().principal().trusts(trust));
+        workspace.permissions().principal().trusts(trust),
+        Derivation.in(entry.fields()).command());
   }
 
   private VersionDetails.@Nullable FileDetails file(Fingerprint manifest) throws IOException {

@@ -1,6 +1,5 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.library.release.HoldReason;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.PatchAttempt;
 import io.intarsia.catalog.ReleaseState;
@@ -14,6 +13,7 @@ import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.HoldReason;
 import io.intarsia.library.workspace.VersionFinder;
 import java.io.IOException;
 import java.util.Map;

@@ -20,11 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param sources the creation times, in milliseconds, of the versions that it changes
  * @param recipe see {@link ReleaseRequest#recipe}
  * @param liveFile see {@link ReleaseRequest#liveFile}
+ * @param command see {@link ReleaseRequest#command}
  */
-public record Derivation(List<Long> sources, @Nullable String recipe, @Nullable String liveFile) {
+public record Derivation(
+    List<Long> sources,
+    @Nullable String recipe,
+    @Nullable String liveFile,
+    @Nullable String command) {
   private static final RecordField<Derivation> FIELD =
       new RecordField<>("derivation", Derivation.class, false);
-  private static final Derivation NONE = new Derivation(List.of(), null, null);
+  private static final Derivation NONE = new Derivation(List.of(), null, null, null);
 
   public Derivation {
     sources = List.copyOf(sources);
@@ -34,17 +39,18 @@ public record Derivation(List<Long> sources, @Nullable String recipe, @Nullable 
     return new Derivation(
         sources.stream().map(Instant::toEpochMilli).distinct().toList(),
         ReleaseRequest.DOWNLOAD.equals(request.recipe()) ? null : request.recipe(),
-        request.liveFile());
+        request.liveFile(),
+        request.command());
   }
 
   static Derivation of(Catalog catalog, Version version) throws IOException {
     byte[] payload = catalog.record(version.recordNumber());
-    if (payload == null) {
-      return NONE;
-    }
+    return payload == null ? NONE : in(VersionRecordCodec.decode(payload).fields());
+  }
+
+  public static Derivation in(TaggedFields fields) {
     try {
-      return Objects.requireNonNullElse(
-          VersionRecordCodec.decode(payload).fields().get(FIELD), NONE);
+      return Objects.requireNonNullElse(fields.get(FIELD), NONE);
     } catch (InvalidObjectException e) {
       DebugLog.ignored("cannot tell what a version was made from", e);
       return NONE;

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param file the original image file if it was kept, otherwise null
  * @param trust null from a server that records none
  * @param isTrusted whether the user who asked trusts it
+ * @param command identifies the edit that made it; null if none is recorded
  */
 public record VersionDetails(
     VersionSummary summary,
@@ -34,7 +35,8 @@ public record VersionDetails(
     List<ListedFile> attachments,
     @Nullable FileDetails file,
     @Nullable VersionTrust trust,
-    boolean isTrusted) {
+    boolean isTrusted,
+    @Nullable String command) {
 
   public VersionTrust knownTrust() {
     return VersionTrust.orUnknown(trust);

@@ -91,7 +91,7 @@ public record EditMany(
         VersionSummary newest = library.versions(image.name()).getLast();
         boolean done =
             mayResume.test(newest)
-                && request.messageOrCommand().equals(newest.message())
+                && request.hasMade(library.show(newest.reference()))
                 && descendsFrom(newest, library.show(image).summary());
         if (done && request.logins().isEmpty()) {
           continue;

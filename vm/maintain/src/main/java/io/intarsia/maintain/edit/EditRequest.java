@@ -3,6 +3,7 @@ package io.intarsia.maintain.edit;
 import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.CommitRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,12 +69,27 @@ public record EditRequest(
   /** An edit of another image builds its target afresh. */
   ReleaseRequest releaseOf(ImageReference edited) {
     return target == null || target.equals(edited.name())
-        ? release
-        : release.withRecipe(description());
+        ? releaseWithCommand()
+        : releaseWithCommand().withRecipe(description());
+  }
+
+  private ReleaseRequest releaseWithCommand() {
+    return release.command() != null ? release : release.withCommand(identity());
+  }
+
+  private String identity() {
+    return "%s; %s%s".formatted(description(), access, part == null ? "" : " " + part);
+  }
+
+  /** Release 0.9.0 has the command's hash only in its default message. */
+  boolean hasMade(VersionDetails version) {
+    return version.command() == null
+        ? description().equals(version.summary().message())
+        : identity().equals(version.command());
   }
 
   /**
-   * The part that a retry must repeat, because the version's message does not identify keys and
+   * The part that a retry must repeat, because the recorded command does not identify keys and
    * passwords.
    */
   EditRequest onlyLogins() {
@@ -86,7 +102,7 @@ public record EditRequest(
         part,
         target,
         messageOrCommand(),
-        release,
+        releaseWithCommand(),
         keepsHostKeys,
         redirectsOutput);
   }

@@ -109,7 +109,7 @@ public final class EditCommand extends DiskServingCommand {
       flag(
           "--retry",
           "Resume a failed edit of several images. COMMAND and --grow are not repeated on images"
-              + " whose newest version already has this edit's message. Keys and passwords are"
+              + " whose newest version was made by the same command. Keys and passwords are"
               + " still set on those images.");
 
   public EditCommand(Intarsia program) {
@@ -265,9 +265,7 @@ public final class EditCommand extends DiskServingCommand {
         new EditRequest(
             size.orNull(),
             command(),
-            message.isAbsent() || !target.isAbsent()
-                ? CommandLabel.inBackground(command(), variables())
-                : () -> "",
+            CommandLabel.inBackground(command(), variables()),
             logins(),
             access(),
             part.orNull(),
@@ -309,9 +307,6 @@ public final class EditCommand extends DiskServingCommand {
     }
     if (images.isEmpty()) {
       program.note("no matching images");
-    }
-    if (retry.get() && !message.isAbsent()) {
-      program.note("--retry skips every image whose newest version has the same --message");
     }
     int[] status = {ExitStatus.DONE};
     int failed;

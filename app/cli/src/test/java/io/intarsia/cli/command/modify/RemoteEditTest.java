@@ -200,7 +200,7 @@ class RemoteEditTest {
     assertThat(slow.err()).contains("web@3 was not made the default");
     assertThat(good("edit --all --retry --message slow -- touch slow")).contains("web@4");
     assertThat(good("ls web@4:/")).contains("fix", "slow");
-    assertThat(good("edit --all --retry --message slow -- false")).isEmpty();
+    assertThat(good("edit --all --retry --message other -- touch slow")).isEmpty();
   }
 
   @Test
