@@ -125,7 +125,8 @@ class BootGuardTest {
         "sed -i '1i search --label --set=extra OPTIONAL' boot/grub2/grub.cfg"
       })
   void allowsConversionsAndOtherDisks(String script) {
-    cli.good("edit", "base", "--as", "converted", "--", "sh", "-ec", FUNCTIONS + script);
+    cli.good(
+        "edit", "base", "--as", "converted", "--replace", "--", "sh", "-ec", FUNCTIONS + script);
   }
 
   @Test
