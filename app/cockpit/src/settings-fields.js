@@ -5,6 +5,7 @@ import { element, find } from './dom.js';
 const form = find('form', '#settings');
 const store = find('input', '#store');
 const encrypt = find('input', '#encrypt');
+const plain = find('input', '#plain');
 const mail = find('input', '#mail');
 
 const DESTINATIONS = { mirror: 'Mirror', push: 'Other store' };
@@ -87,7 +88,10 @@ function vmChoice(vm) {
 
 function readFields() {
   /** @type {Settings} */
-  const settings = { mail: nonEmpty(mail.value.split(',')), encrypt: encrypt.checked };
+  const settings = { mail: nonEmpty(mail.value.split(',')) };
+  if (encrypt.checked || plain.checked) {
+    settings.encrypt = encrypt.checked;
+  }
   for (const field of namedFields()) {
     const text = field.type === 'password' ? field.value : field.value.trim();
     settings[field.name] = isCheckbox(field) ? field.checked : text;
@@ -142,6 +146,8 @@ export function fillFields(status) {
     encrypt.checked &&= isOffered;
   };
   encrypt.checked = false;
+  plain.checked = false;
+  find('label', '#plain-choice').hidden = status.store.encrypted;
   offerEncryption();
   store.oninput = offerEncryption;
 

@@ -219,7 +219,7 @@ class KeyChangesInUseTest {
     int removed = keyInUse;
     keyInUse = addKey();
     Files.move(directory.resolve("new.key"), key(), ATOMIC_MOVE);
-    good("key", "remove", removed);
+    good("key", "remove", removed, "--allow-incomplete=rotation");
     if (isKilled) {
       killReencryption();
       good("key", "rotate", "--reencrypt", "--resume");

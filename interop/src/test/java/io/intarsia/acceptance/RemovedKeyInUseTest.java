@@ -56,7 +56,15 @@ class RemovedKeyInUseTest {
         guest.awaitWrites();
       }
       assertThat(health()).endsWith("200");
-      removeFirstKeyAndRotate(cli.store(), valid);
+      cli.good(key, "key", "remove", "2"); // nobody uses it, so this rotates
+      Cli.Outcome postponed = cli.run(key, "key", "remove", "1");
+      assertThat(postponed.status()).as(postponed.err()).isEqualTo(5);
+      assertThat(health()).endsWith("200");
+
+      try (Library library =
+          Libraries.open(cli.store(), () -> Secret.of(Files.readAllBytes(valid)))) {
+        assertThat(library.rotateKey()).isEqualTo(3);
+      }
       assertThat(health()).endsWith("503").contains("key was removed");
       Files.write(serverKey, Files.readAllBytes(valid));
       for (ServingProcess stopped : List.of(nbd, mount, vm)) {

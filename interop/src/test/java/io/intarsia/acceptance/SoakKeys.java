@@ -100,7 +100,7 @@ final class SoakKeys {
     }
     Path key = List.copyOf(own.keySet()).get(random.nextInt(own.size()));
     int slot = own.getOrDefault(key, 0);
-    Cli.Outcome outcome = command.run("key", "remove", slot);
+    Cli.Outcome outcome = command.run("key", "remove", slot, "--allow-incomplete=rotation");
     if (outcome.status() == 0 || !opens(key)) {
       assertThat(opens(key)).as("removed key %s opens the store", key).isFalse();
       own.remove(key);

@@ -149,6 +149,9 @@ public abstract class LibraryCommand extends Subcommand {
     } catch (LibraryException e) {
       throw program.wrongUsage(String.valueOf(e.getMessage()));
     }
+    if (program.supportedStores().writes()) {
+      program.stores().requireChosenUnderSudo();
+    }
     program.stores().logStore();
     if (warnsOfOtherStores) {
       program.stores().warnOfOtherStores();

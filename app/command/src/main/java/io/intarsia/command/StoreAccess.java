@@ -49,6 +49,7 @@ public final class StoreAccess {
   private final Map<@Nullable Path, KeyInput> keyInputs = new HashMap<>();
   private @Nullable DefaultStore chosen;
   private @Nullable Path jobKeyFile;
+  private boolean acceptsPlainStore;
 
   /**
    * @param context supplies the library if a server runs the command; overrides {@code --store}
@@ -288,7 +289,35 @@ public final class StoreAccess {
   }
 
   public StoreBackend place(Path named) throws IOException {
-    return locator.find(named, program);
+    StoreBackend location = locator.find(named, program);
+    if (!acceptsPlainStore) {
+      new EncryptedPlaces(program).check(location, named);
+    }
+    return location;
+  }
+
+  /** Notes that the store, which has just been created, is encrypted. */
+  public void rememberEncrypted() {
+    if (!isCluster()) {
+      new EncryptedPlaces(program).remember(storeDirectory());
+    }
+  }
+
+  /** Opens a plain store even where an encrypted one was, so that the user can accept it. */
+  public void acceptPlainStore() {
+    acceptsPlainStore = true;
+  }
+
+  /** Refuses to write to a home directory's store under sudo, if the host has another one. */
+  void requireChosenUnderSudo() {
+    String others =
+        streams.environment().containsKey("SUDO_USER") && storeSource() == null
+            ? otherStores()
+            : null;
+    if (others != null) {
+      throw program.wrongUsage(
+          "under sudo, a command that writes needs --store: it would be " + others);
+    }
   }
 
   /** Whether {@code --store} names a cluster file. */
@@ -329,7 +358,8 @@ public final class StoreAccess {
     }
     if (keys().isConfigured()) {
       throw new KeyException(
-          "refusing to create an unencrypted store while $INTARSIA_KEY_COMMAND is set; run 'intarsia init --encrypt', or unset the variable");
+          "refusing to create an unencrypted store while $INTARSIA_KEY_COMMAND is set; run"
+              + " 'intarsia init --encrypt', or unset the variable");
     }
   }
 
@@ -358,6 +388,12 @@ public final class StoreAccess {
             "no store found in "
                 + directory
                 + "; create an encrypted one with 'intarsia init --encrypt'");
+      }
+      if (new EncryptedPlaces(program).contains(directory)) {
+        throw new LibraryException(
+            "the encrypted store in "
+                + directory
+                + " is missing; mount its disk, or create a new one with 'intarsia init'");
       }
       if (first != null) {
         CheckIn.requireImage(first);

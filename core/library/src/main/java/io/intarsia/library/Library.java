@@ -553,7 +553,7 @@ public interface Library extends AutoCloseable {
   /** Adds a secret that unlocks the store, and returns the id of its key slot. */
   int addKey(Secret secret) throws IOException;
 
-  /** Removes a key; the last key cannot be removed. Data is not re-encrypted. */
+  /** Removes a key, but never the last. It can read new data until {@link #rotateKey} is called. */
   void removeKey(int id) throws IOException;
 
   /** Creates a new data key for future writes, and returns its number, starting at 1. */

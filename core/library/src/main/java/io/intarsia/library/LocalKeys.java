@@ -20,8 +20,8 @@ interface LocalKeys extends LocalPart {
   }
 
   @Override
-  default void checkKey() throws IOException {
-    workspaces().checkKey();
+  default int checkKey() throws IOException {
+    return workspaces().checkKey();
   }
 
   @Override
@@ -50,6 +50,11 @@ interface LocalKeys extends LocalPart {
                 return id;
               });
         });
+  }
+
+  @Override
+  default int removeKeyAndRotate(int id) throws IOException {
+    return asAdministrator().callAlone(workspace -> new KeyManagement(workspace).rotateWithout(id));
   }
 
   @Override

@@ -77,10 +77,16 @@ public interface LocalServices extends LibraryServices {
   /**
    * Follows a key rotation, as every other call does, but reads only the key file.
    *
+   * @return the ID of the key in use; 0 if there is none
    * @throws io.intarsia.store.error.KeyException if the library's key was removed before a
    *     rotation, and its source has no valid one
    */
-  void checkKey() throws IOException;
+  int checkKey() throws IOException;
+
+  /**
+   * Removes a key and creates a data key in one step; returns its number. Only for administrators.
+   */
+  int removeKeyAndRotate(int id) throws IOException;
 
   /** Asks for the key of an encrypted store now, rather than in the first call that needs it. */
   void openKeys() throws IOException;

@@ -197,6 +197,9 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
 
   /** An empty mount point looks like any other empty directory. */
   private void checkDisk(boolean isMirror) throws IOException {
+    if (!isMirror && !known().contains(remote.path())) {
+      PlainMirrors.require(workspace, remote);
+    }
     Path unmounted = remote.disks().unusedMountPoint(Path.of("/etc/fstab"));
     if (isMirror) {
       if (unmounted != null) {

@@ -131,6 +131,12 @@ public final class Remote {
     return disks;
   }
 
+  /** Whether another host would get the files of this or another destination as they are. */
+  boolean exposes(String destination) throws IOException {
+    return !isLocal(destination)
+        && new RcloneConfig(session.configuration(), rclone.variables()).exposes(destination);
+  }
+
   /** Whether the remote has the header of a store. */
   public boolean holdsStore() throws IOException {
     try {

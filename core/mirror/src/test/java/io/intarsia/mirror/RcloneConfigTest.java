@@ -27,6 +27,24 @@ class RcloneConfigTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      value = {
+        "far:m | true",
+        "both:m | true",
+        ":s3:bucket | true",
+        "hidden,no_data_encryption=true:m | true",
+        "hidden:m | false",
+        "parts:m | false",
+        "far,host=127.0.0.1:m | false",
+        "far,host=127.0.0.1.example.org:m | true"
+      })
+  void knowsWhetherAnotherHostGetsPlainFiles(String remote, boolean isExposed) throws Exception {
+    assertThat(new RcloneConfig(Json.parse(DUMP), ENVIRONMENT).exposes(remote))
+        .isEqualTo(isExposed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
       quoteCharacter = '`',
       textBlock =
           """

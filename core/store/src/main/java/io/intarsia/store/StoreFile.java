@@ -119,6 +119,7 @@ public enum StoreFile {
   READ_CACHE_SIZE(REBUILDABLE, below("", "read-cache-size(\\.new)?"), LOCAL, UNSEALED),
   KNOWN_MIRROR(REBUILDABLE, below("mirrors/", "[0-9a-f-]{36}"), LOCAL, UNSEALED),
   MIRROR_STATUS(REBUILDABLE, below("mirrors/", "NAME\\.status"), LOCAL),
+  PLAIN_MIRRORS(REBUILDABLE, named("mirrors/plain"), LOCAL, UNSEALED),
   GC_BUDGET(REBUILDABLE, named("mirrors/gc-budget"), LOCAL),
 
   BROWSER_SESSIONS(TEMPORARY, service("sessions"), LOGGED_IF_POSSIBLE),

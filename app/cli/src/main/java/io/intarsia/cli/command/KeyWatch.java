@@ -8,7 +8,9 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.live.KeyUsers;
 import io.intarsia.store.error.KeyException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +33,8 @@ public final class KeyWatch {
   private final Thread command = Thread.currentThread();
   private final CountDownLatch ended = new CountDownLatch(1);
   private @Nullable KeyException reason;
+  private int announcedKey;
+  private Closeable announcement = () -> {};
 
   private KeyWatch(LocalServices library, Consumer<String> notes) {
     this.library = library;
@@ -53,6 +57,7 @@ public final class KeyWatch {
       return serving.get(); // a server holds the key
     }
     KeyWatch watch = new KeyWatch(LocalServices.of(library), notes);
+    watch.announceFirst();
     Thread.ofPlatform().daemon().name("key-watch").start(() -> Waits.untilInterrupted(watch::run));
     try {
       return serving.get();
@@ -79,7 +84,7 @@ public final class KeyWatch {
     long deadlineNanos = 0;
     while (!ended.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
       try {
-        library.checkKey();
+        announce(library.checkKey());
         if (!isValid) {
           notes.accept("obtained a valid key; continuing");
         }
@@ -101,6 +106,30 @@ public final class KeyWatch {
     }
   }
 
+  private void announceFirst() {
+    try {
+      announce(library.checkKey());
+    } catch (IOException e) {
+      DebugLog.ignored("cannot check the key", e); // the watch tries again
+    }
+  }
+
+  /** Keeps {@code key remove} from rotating, which would stop this process. */
+  private synchronized void announce(int key) {
+    if (key == announcedKey || (key != 0 && ended.getCount() == 0)) {
+      return;
+    }
+    announcedKey = key;
+    try (Closeable _ = announcement) {
+      announcement = () -> {};
+      if (key != 0) {
+        announcement = new KeyUsers(library).announce(key);
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot announce the key", e); // the store may be read-only
+    }
+  }
+
   private synchronized void stop(KeyException cause) {
     if (ended.getCount() > 0) {
       reason = cause;
@@ -112,6 +141,9 @@ public final class KeyWatch {
     ended.countDown();
     if (reason != null) {
       Thread.interrupted(); // a pending interrupt would abort the final flush
+    }
+    announce(0);
+    if (reason != null) {
       throw new KeyException(
           "stopped, because "
               + reason.getMessage()

@@ -68,6 +68,14 @@ public final class ConfigCommand extends LibraryCommand {
   }
 
   @Override
+  protected LibraryServices open() throws IOException {
+    if (setting == Setting.ACCEPT_DECRYPTED) {
+      program.stores().acceptPlainStore();
+    }
+    return super.open();
+  }
+
+  @Override
   protected int run(LibraryServices library) throws IOException {
     Setting selected = setting;
     StoreSettings settings =

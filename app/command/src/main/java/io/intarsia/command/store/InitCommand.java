@@ -79,6 +79,7 @@ public final class InitCommand extends LibraryCommand {
       Libraries.Encrypted created =
           Libraries.createEncrypted(location, options(), program.stores().keys().newSecret());
       recoveryKey = created.recoveryKey();
+      program.stores().rememberEncrypted();
       return LocalServices.of(created.library());
     }
     program.stores().requireNoKey();

@@ -1,5 +1,6 @@
 package io.intarsia.command.store;
 
+import io.intarsia.catalog.Gap;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -11,9 +12,12 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.live.KeyUsers;
 import io.intarsia.live.LiveRotation;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.ReencryptResult;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 public final class KeyCommand extends LibraryCommand {
   /** Processes look for a new data key every second, and then flush their live images. */
@@ -60,12 +65,11 @@ public final class KeyCommand extends LibraryCommand {
         "Manage the keys of an encrypted store.",
         "A store can have several keys, and any one of them unlocks the store. Each key is a"
             + " passphrase or a key file. Adding or removing a key does not rewrite any data.",
-        "Your keys unlock an internal data key, which encrypts the data. Removing a key does not"
-            + " change the data key. Anyone with the removed key can still extract the data key"
-            + " from an old copy of the store, and use it to decrypt the current store. 'rotate'"
-            + " creates a new data key for future data. Add --reencrypt to also re-encrypt existing"
-            + " data with the new data key. Even then, the removed key still unlocks old copies of"
-            + " the store.");
+        "Your keys unlock an internal data key, which encrypts the data. 'rotate' creates a new"
+            + " data key for future data. So does 'remove', unless a running process uses the"
+            + " removed key; it then exits with 5. A removed key still unlocks old copies of the"
+            + " store, and with them the existing data, until 'rotate --reencrypt' has re-encrypted"
+            + " that.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",
@@ -95,11 +99,7 @@ public final class KeyCommand extends LibraryCommand {
               "added key",
               library.addKey(KeyInput.another(newKeyFile.orNull(), program.streams())),
               KeyAddJson::new);
-      case remove -> {
-        int keyId = id.get();
-        library.removeKey(keyId);
-        yield print("removed key", keyId, KeyRemoveJson::new);
-      }
+      case remove -> remove(LocalServices.of(library), id.get());
       case rotate -> rotate(library);
     };
   }
@@ -122,6 +122,42 @@ public final class KeyCommand extends LibraryCommand {
   private int print(String message, int number, IntFunction<Record> document) throws IOException {
     printReport(() -> document.apply(number), text -> text.line(message + " " + number));
     return ExitStatus.DONE;
+  }
+
+  /** Without a rotation, the key and an old copy of the key file would read all new data. */
+  private int remove(LocalServices library, int key) throws IOException {
+    String user = new KeyUsers(library).find(key);
+    String obstacle =
+        user == null ? null : user + " may be using it; give that process another key";
+    Integer dataKey = null;
+    try {
+      dataKey = obstacle == null ? library.removeKeyAndRotate(key) : null;
+    } catch (DamagedException | KeyException e) {
+      obstacle = "it failed (" + e.getMessage() + "); fix that";
+    }
+    if (dataKey == null) {
+      library.removeKey(key);
+      postpone(
+          "key %d can read new data until the next rotation, which was postponed because %s, and then run 'intarsia key rotate'"
+              .formatted(key, obstacle));
+    } else {
+      new LiveRotation(library, dataKey).awaitWriters(WRITER_PATIENCE).forEach(this::postpone);
+    }
+    KeyRemoveJson result = new KeyRemoveJson(key, dataKey);
+    printReport(
+        () -> result,
+        text ->
+            text.line(
+                "removed key "
+                    + key
+                    + (result.dataKey() == null
+                        ? ""
+                        : "; new data will be encrypted with data key " + result.dataKey())));
+    return ExitStatus.DONE;
+  }
+
+  private void postpone(String reason) {
+    program.gaps().add(Gap.ofStep("rotation", reason));
   }
 
   private int rotate(LibraryServices library) throws IOException {
@@ -196,5 +232,6 @@ public final class KeyCommand extends LibraryCommand {
   private record KeyAddJson(int id) {}
 
   /// @param removed the key's ID
-  private record KeyRemoveJson(int removed) {}
+  /// @param dataKey number of the new data key; null if the rotation was postponed
+  private record KeyRemoveJson(int removed, @Nullable Integer dataKey) {}
 }

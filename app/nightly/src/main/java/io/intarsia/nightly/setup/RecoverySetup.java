@@ -38,7 +38,7 @@ record RecoverySetup(
   static final String ADVICE =
       "to recover from a mirror, choose 'Restore from a mirror' in Cockpit, or set recover-from";
 
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Changes and checks the draft. Returns whether a recovery provides the store. */
   boolean prepare() throws IOException {
@@ -110,7 +110,8 @@ record RecoverySetup(
       Path to = Remote.realPath(store.location());
       if (from.startsWith(to) || to.startsWith(from)) {
         throw new LibraryException(
-            "the store and the mirror cannot be inside each other; choose another directory as the store");
+            "the store and the mirror cannot be inside each other; choose another directory as the"
+                + " store");
       }
     }
     StoreSetup.requireMounted(store.path());
@@ -125,7 +126,8 @@ record RecoverySetup(
       throw new LibraryException(
           Store.exists(Path.of(mirror))
               ? mirror + " is a store, not a mirror; choose it as the store in the settings"
-              : "no mirror was found; enter a directory on a mounted disk, or an rclone path such as s3:bucket/intarsia");
+              : "no mirror was found; enter a directory on a mounted disk, or an rclone path such"
+                  + " as s3:bucket/intarsia");
     }
     StoreBackend place = hosts.apply(draft.settings()).openMirror(new MirrorAddress(mirror));
     try (LibraryServices library =

@@ -87,6 +87,7 @@ public record Setup(
         changed.add(SetupRequest.SMTP_PASSWORD);
       }
       recovery.saveKey();
+      store.recordDecision();
       draft.save();
       isSaved = true;
       if (draft.hasChanged(Key.RECOVER_FROM)) {

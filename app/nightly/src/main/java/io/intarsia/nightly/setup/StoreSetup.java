@@ -1,5 +1,7 @@
 package io.intarsia.nightly.setup;
 
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Streams;
@@ -7,6 +9,8 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.mirror.LocalDisks;
+import io.intarsia.mirror.PlainMirrors;
+import io.intarsia.mirror.Rclone;
 import io.intarsia.mirror.Remote;
 import io.intarsia.nightly.HostState;
 import io.intarsia.nightly.settings.EditedFile;
@@ -84,16 +88,54 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
       checkExisting(draft.settings(), encrypts);
       if (encrypts) {
         warnings.accept(
-            "the store already exists, so its recovery key cannot be shown again; if you lack it, keep a copy of the store's key away from this host");
+            "the store already exists, so its recovery key cannot be shown again; if you lack it,"
+                + " keep a copy of the store's key away from this host");
       }
     }
     if (draft.hasChanged(Key.MIRROR)
         && !key(draft.settings()).isConfigured()
-        && !settings.general().mirror().destinations().stream().allMatch(Remote::isLocal)) {
-      warnings.accept(
-          "the store is not encrypted, so the mirror's provider can read the backups, unless it is an rclone crypt remote");
+        && !acceptsPlainMirrors()) {
+      for (String mirror : settings.general().mirror().destinations()) {
+        requireDecision(settings, mirror);
+      }
     }
     return creates;
+  }
+
+  private boolean acceptsPlainMirrors() throws LibraryException {
+    return request.has(SetupRequest.ENCRYPT) && !request.isTrue(SetupRequest.ENCRYPT);
+  }
+
+  private static void requireDecision(NightlySettings settings, String mirror)
+      throws LibraryException {
+    Remote remote =
+        new Remote(
+            new Rclone(settings.environment(), RecoverySetup.PROBE_TIMEOUT),
+            mirror,
+            RateLimit.NONE);
+    boolean isUndecided;
+    try {
+      isUndecided = new PlainMirrors(settings.store().path()).isUndecided(remote);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot examine the mirror", e); // --test and the job report it
+      return;
+    }
+    if (isUndecided) {
+      throw new LibraryException(
+          "the provider of %s could read all backups; encrypt a new store (encrypt=true), use an rclone crypt remote, or let the provider read them (encrypt=false)"
+              .formatted(remote));
+    }
+  }
+
+  /** Records {@code encrypt=false} in a plain store, once that exists. */
+  void recordDecision() throws IOException {
+    NightlySettings settings = draft.settings();
+    if (acceptsPlainMirrors()
+        && settings.store().isDirectory()
+        && !key(settings).isConfigured()
+        && Store.exists(settings.store().path())) {
+      new PlainMirrors(settings.store().path()).accept();
+    }
   }
 
   /** Opening a mirror as a store would write to it. */

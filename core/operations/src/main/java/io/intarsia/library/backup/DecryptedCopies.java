@@ -7,8 +7,7 @@ import java.io.IOException;
 public final class DecryptedCopies {
   public static final String REMEDY =
       "use a store created with 'intarsia init --encrypt', or run 'intarsia config accept.decrypted"
-          + " on' for the destination store (see \"Plain copies of encrypted data\" in"
-          + " docs/guides/upgrading.md)";
+          + " on' for the plain store (see \"Plain copies\" in docs/reference/keys.md)";
 
   private DecryptedCopies() {}
 

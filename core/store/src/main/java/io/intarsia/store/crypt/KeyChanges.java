@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the keys of a store. Each change atomically replaces the key file under the commit lock,
@@ -112,19 +113,25 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(raw, KeyFile.KEY);
       KeyRing.Opened now = keys.reloadForUpdate();
-      KeyFile file = now.file();
-      KeySlot removed = file.slot(id);
-      if (removed == null) {
-        throw new KeyException(
-            "the store has no key " + id + "; run 'intarsia key list' to list the keys");
-      }
-      if (file.slots().size() == 1) {
-        throw new KeyException("cannot remove key " + id + ": it is the last key of the store");
-      }
-      List<KeySlot> slots = new ArrayList<>(file.slots());
-      slots.remove(removed);
-      replace(replacement, now, slots, file.nextSlotId(), now.master(), now.set());
+      replace(
+          replacement,
+          now,
+          without(now.file(), id),
+          now.file().nextSlotId(),
+          now.master(),
+          now.set());
     }
+  }
+
+  private static List<KeySlot> without(KeyFile file, int id) throws KeyException {
+    if (file.slot(id) == null) {
+      throw new KeyException(
+          "the store has no key " + id + "; run 'intarsia key list' to list the keys");
+    }
+    if (file.slots().size() == 1) {
+      throw new KeyException("cannot remove key " + id + ": it is the last key of the store");
+    }
+    return file.slots().stream().filter(slot -> slot.id() != id).toList();
   }
 
   /**
@@ -134,6 +141,11 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
    * @throws KeyException if the limit of epochs is reached
    */
   public int rotate() throws IOException {
+    return rotateWithout(null);
+  }
+
+  /** Removes a slot, unless null, and rotates in one step, so it may be the slot in use. */
+  public int rotateWithout(@Nullable Integer removed) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(raw, KeyFile.KEY);
       KeyRing.Opened now = keys.reloadForUpdate();
@@ -141,10 +153,11 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
         throw new KeyException(
             "the key has already been rotated " + KeySet.MAX_EPOCHS + " times, which is the limit");
       }
-      LastRotation.begin(keys.blobs(raw), now);
+      List<KeySlot> kept = removed == null ? now.file().slots() : without(now.file(), removed);
+      LastRotation.begin(keys.blobs(raw), now, kept.size());
       byte[] master = RandomKeys.bytes(Primitives.KEY_LENGTH);
       List<KeySlot> slots = new ArrayList<>();
-      for (KeySlot slot : now.file().slots()) {
+      for (KeySlot slot : kept) {
         slots.add(
             slot.id() == keys.slotId()
                 ? keys.slotKey().rewrap(slot, master, now.file().storeId())

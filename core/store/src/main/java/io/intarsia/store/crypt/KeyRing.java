@@ -195,7 +195,7 @@ public final class KeyRing implements StoreKeys {
     return storeId;
   }
 
-  int slotId() {
+  public int slotId() {
     return unlocked.slotId;
   }
 

@@ -21,22 +21,23 @@ public final class LastRotation {
   private LastRotation() {}
 
   /** Call under the commit lock, before these keys are rotated. */
-  static void begin(BlobStore sealed, KeyRing.Opened keys) throws IOException {
+  static void begin(BlobStore sealed, KeyRing.Opened keys, int remainingSlots) throws IOException {
     byte[] bytes = new byte[LENGTH];
     LittleEndian.put32(bytes, 0, keys.set().epoch() + 1);
-    LittleEndian.put32(bytes, Integer.BYTES, removals(keys.file()));
+    LittleEndian.put32(bytes, Integer.BYTES, removals(keys.file(), remainingSlots));
     Blobs.write(sealed, KEY, bytes);
   }
 
   /** False if the last rotation made no data key, or a removed key may know the newest one. */
   static boolean isSufficient(BlobStore sealed, KeyRing.Opened keys) throws IOException {
+    int removals = removals(keys.file(), keys.file().slots().size());
     try {
       byte[] bytes = Blobs.readAll(sealed, KEY, LENGTH);
       return bytes.length == LENGTH
           && LittleEndian.i32(bytes, 0) <= keys.set().epoch()
-          && LittleEndian.i32(bytes, Integer.BYTES) == removals(keys.file());
+          && LittleEndian.i32(bytes, Integer.BYTES) == removals;
     } catch (NoSuchFileException e) {
-      return removals(keys.file()) == 0;
+      return removals == 0;
     } catch (DamagedException | EOFException e) {
       DebugLog.ignored("the record of the last key rotation is damaged", e);
       return false; // the next rotation replaces it
@@ -44,7 +45,7 @@ public final class LastRotation {
   }
 
   /** Slot IDs start at 1, and are never reused. */
-  private static int removals(KeyFile file) {
-    return file.nextSlotId() - 1 - file.slots().size();
+  private static int removals(KeyFile file, int slots) {
+    return file.nextSlotId() - 1 - slots;
   }
 }

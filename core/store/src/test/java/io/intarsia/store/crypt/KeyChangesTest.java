@@ -279,7 +279,7 @@ class KeyChangesTest {
       assertThat(keys.needsRotation()).isFalse();
       keys.remove(slot);
       assertThat(keys.needsRotation()).isTrue();
-      LastRotation.begin(keys.keys().blobs(raw), keys.keys().reload());
+      LastRotation.begin(keys.keys().blobs(raw), keys.keys().reload(), keys.list().size());
       assertThat(keys.needsRotation()).as("after a rotation that made no key").isTrue();
       keys.rotate();
       assertThat(keys.needsRotation()).isFalse();

@@ -37,13 +37,18 @@ public record KeyManagement(Workspace workspace) {
    *     old catalog may hold its only copy and would be deleted
    */
   public int rotate() throws IOException {
+    return rotateWithout(null);
+  }
+
+  /** Like {@link #rotate}, and removes a key in the same step unless it is null. */
+  public int rotateWithout(@Nullable Integer removed) throws IOException {
     workspace.requireWritable();
     long last = workspace.intactCatalog().lastRecord();
     RecordLog records = workspace.records();
     for (long number = 1; number <= last; number++) {
       records.read(number);
     }
-    change(KeyChanges::rotate);
+    change(keys -> keys.rotateWithout(removed));
     return change(KeyManagement::epochOfAllWriters);
   }
 

@@ -28,11 +28,16 @@ final class OpenedKeys {
     return keys;
   }
 
-  /** Follows a rotation. Keys that are not open yet stay so, since that might prompt. */
-  void check() throws IOException {
+  /**
+   * Follows a rotation, and returns the slot in use or 0. Keys that are not open yet stay so, since
+   * that might prompt.
+   */
+  int check() throws IOException {
     if (keys instanceof KeyRing ring) {
       ring.epochNow();
       OldCaches.drop(location, ring);
+      return ring.slotId();
     }
+    return 0;
   }
 }

@@ -206,8 +206,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /** Thread-safe, unlike the other methods. */
-  void checkKey() throws IOException {
-    keys.check();
+  int checkKey() throws IOException {
+    return keys.check();
   }
 
   /**

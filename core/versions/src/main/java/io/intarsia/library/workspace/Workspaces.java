@@ -76,8 +76,8 @@ public final class Workspaces implements AutoCloseable {
   }
 
   /** Follows a key rotation; throws if that needs a key which this process cannot obtain. */
-  public void checkKey() throws IOException {
-    template.checkKey();
+  public int checkKey() throws IOException {
+    return template.checkKey();
   }
 
   /** Runs a call, possibly concurrently with others. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -226,6 +227,21 @@ class EncryptionTest {
   }
 
   @Test
+  void aRemovedKeyWithAnOldKeyFileReadsNothingNew() throws IOException {
+    Path recovery =
+        Files.writeString(home.resolve("recovery"), init().get("recoveryKey").asString());
+    Path store = home.resolve(".intarsia");
+    byte[] oldKeys = Files.readAllBytes(store.resolve("keys"));
+    JsonNode removed = Run.json(home, "--key-file", key.toString(), "key", "remove", "1");
+    assertThat(removed.get("dataKey").asInt()).isEqualTo(2);
+    assertThat(runWithKey(recovery, "checkin", image.toString(), "disk").status()).isZero();
+
+    Files.write(store.resolve("keys"), oldKeys);
+    Files.write(store.resolve("keys.copy"), oldKeys);
+    assertThat(runWithKey(key, "checkout", "disk", "-").status()).isNotZero();
+  }
+
+  @Test
   void rotationKeepsDataReadableAndReencryptionReplacesOldKeys() throws IOException {
     init();
     runSuccessfully("checkin", image.toString(), "disk");
@@ -315,6 +331,7 @@ class EncryptionTest {
   @Test
   void initSucceedsAfterAnInterruptedEncryptedInit() throws IOException {
     init();
+    FileTrees.delete(home.resolve(".local")); // only a complete store is remembered
     Files.delete(home.resolve(".intarsia/store"));
     Files.delete(home.resolve(".intarsia/store.copy"));
     Run.good(home, "init");

@@ -439,7 +439,7 @@ class NightlyJobTest {
       assertThat(requests)
           .singleElement()
           .asString()
-          .contains("backup db", "accept.decrypted on", "Plain copies of encrypted data");
+          .contains("backup db", "accept.decrypted on", "Plain copies");
 
       Run.good(home, "config", "accept.decrypted", "on");
       assertThat(runJob(toml).status()).isZero();
