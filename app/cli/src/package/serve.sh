@@ -26,4 +26,10 @@ elif [ -d "$INTARSIA_STORE" ] && [ ! -x "$INTARSIA_STORE" ]; then
     "and set User= to the store's owner and ReadWritePaths=$INTARSIA_STORE" >&2
   exit 1
 fi
+
+# Like the nightly job, leave a cluster's data to its bucket.
+case " $* " in
+*[\ =]verify\ *) ;;
+*) [ -f "$INTARSIA_STORE" ] || [ "${INTARSIA_VERIFY:-}" = off ] || set -- --schedule 'verify 5% daily 05:00' "$@" ;;
+esac
 exec intarsia serve "$@"

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -257,13 +258,26 @@ public record ClusterSettings(
         source);
   }
 
-  /** Defaults to a directory beside the cluster file, so that it is found again. */
   private static Path directory(Entries entries) throws IOException {
     Path clusterFile = entries.file.toRealPath();
-    String name = String.valueOf(clusterFile.getFileName()).replaceFirst("\\.toml$", "");
-    String configured = entries.required("local.directory", name + ".local", null);
+    String configured =
+        entries.required("local.directory", defaultDirectory(clusterFile).toString(), null);
     String override = entries.environment.getOrDefault("INTARSIA_LOCAL_DIRECTORY", "");
     return clusterFile.resolveSibling(override.isEmpty() ? configured : override);
+  }
+
+  /**
+   * Depends only on the file's path, so that every account finds it again. Tools that manage
+   * configuration replace and copy its directories, so those get no new data.
+   */
+  static Path defaultDirectory(Path clusterFile) {
+    String beside = clusterFile.toString().replaceFirst("(\\.toml)?$", ".local");
+    return Path.of(
+        Files.exists(Path.of(beside), LinkOption.NOFOLLOW_LINKS)
+            ? beside
+            : beside
+                .replaceFirst("^/etc/", "/var/lib/intarsia-local/")
+                .replaceFirst("/\\.config/", "/.local/state/"));
   }
 
   /** Whether a path can be a cluster file; local stores are directories. */

@@ -47,6 +47,17 @@ class ClusterSettingsTest {
   }
 
   @Test
+  void keepsNewDataOutOfConfigurationDirectories() throws IOException {
+    assertThat(ClusterSettings.defaultDirectory(Path.of("/etc/intarsia/new.toml")))
+        .hasToString("/var/lib/intarsia-local/intarsia/new.local");
+    Path file = directory.resolve(".config/intarsia/cluster.toml");
+    assertThat(ClusterSettings.defaultDirectory(file))
+        .isEqualTo(directory.resolve(".local/state/intarsia/cluster.local"));
+    Path existing = Files.createDirectories(file.resolveSibling("cluster.local"));
+    assertThat(ClusterSettings.defaultDirectory(file)).isEqualTo(existing);
+  }
+
+  @Test
   void acceptsOnlyPostgresqlUrls() throws IOException {
     assertThat(read("postgres://one,two:5433/images?ssl=true", "").database())
         .isEqualTo("jdbc:postgresql://one,two:5433/images?ssl=true");

@@ -9,6 +9,7 @@ import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text as the user wrote it
  * @param kind the command
+ * @param sample the share of the data that {@code verify 5% daily 05:00} reads; null for all
  * @param time the time of day; null for an interval
  * @param day the day of the week; null for every day
  * @param interval zero if there is a time of day
@@ -27,13 +29,14 @@ import org.jspecify.annotations.Nullable;
 public record Schedule(
     String text,
     String kind,
+    @Nullable String sample,
     @Nullable LocalTime time,
     @Nullable DayOfWeek day,
     Duration interval) {
   private static final Pattern FORM =
       Pattern.compile(
-          "(?<kind>\\w+) (?:daily (?<daily>\\S+)|weekly (?<day>\\w+) (?<weekly>\\S+)"
-              + "|every (?<interval>.+))");
+          "(?<kind>\\w+)(?:(?<=^verify) (?<sample>[1-9][0-9]?%))? (?:daily (?<daily>\\S+)|weekly"
+              + " (?<day>\\w+) (?<weekly>\\S+)|every (?<interval>.+))");
 
   /**
    * Parses a schedule.
@@ -48,6 +51,7 @@ public record Schedule(
         return new Schedule(
             text,
             form.group("kind"),
+            form.group("sample"),
             time == null ? null : LocalTime.parse(time),
             form.group("day") == null ? null : day(form.group("day")),
             form.group("interval") == null ? Duration.ZERO : interval(form.group("interval")));
@@ -85,11 +89,17 @@ public record Schedule(
    * gc-21600s}.
    */
   String id() {
+    String work = sample == null ? kind : kind + "-" + sample.replace("%", "");
     if (time == null) {
-      return kind + "-" + interval.toSeconds() + "s";
+      return work + "-" + interval.toSeconds() + "s";
     }
     String days = day == null ? "daily" : day.name().toLowerCase(Locale.ROOT);
-    return kind + "-" + days + "-" + time.toString().replaceAll("\\D", "");
+    return work + "-" + days + "-" + time.toString().replaceAll("\\D", "");
+  }
+
+  /** The command line of a run. */
+  List<String> command() {
+    return sample == null ? List.of(kind, "--") : List.of(kind, "--sample=" + sample, "--");
   }
 
   ZonedDateTime next(ZonedDateTime last) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,20 +21,20 @@ public final class Scheduler implements AutoCloseable {
 
   private final Jobs jobs;
   private final Principal owner;
-  private final Function<String, JobWork> work;
+  private final Function<List<String>, JobWork> work;
   private final Consumer<String> log;
   private final Clock clock;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
    * @param owner the administrator who owns the jobs
-   * @param work creates the work for a kind of job
+   * @param work creates the work for a command line
    * @param log receives messages for the administrator
    */
   public Scheduler(
       Jobs jobs,
       Principal owner,
-      Function<String, JobWork> work,
+      Function<List<String>, JobWork> work,
       Consumer<String> log,
       Clock clock) {
     this.jobs = jobs;
@@ -82,7 +83,11 @@ public final class Scheduler implements AutoCloseable {
       }
       try {
         jobs.start(
-            owner, schedule.kind(), "", keyPrefix + due.toInstant(), work.apply(schedule.kind()));
+            owner,
+            schedule.kind(),
+            "",
+            keyPrefix + due.toInstant(),
+            work.apply(schedule.command()));
       } catch (IOException e) {
         log.accept("cannot start '" + schedule.text() + "': " + e.getMessage());
       }

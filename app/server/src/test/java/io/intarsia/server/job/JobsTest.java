@@ -164,7 +164,8 @@ class JobsTest {
     await(jobs.start(ROOT, "gc", "", "schedule gc every 1h before", (_, _) -> null));
     Clock later = Clock.offset(Clock.systemUTC(), Duration.ofHours(2));
     try (Scheduler scheduler =
-        new Scheduler(jobs, ROOT, kind -> (_, _) -> '"' + kind + '"', log::add, later)) {
+        new Scheduler(
+            jobs, ROOT, words -> (_, _) -> '"' + words.getFirst() + '"', log::add, later)) {
       scheduler.follow(hourly);
       while (jobs.schedules(ROOT).stream()
           .noneMatch(next -> next.getValue().isAfter(later.instant()))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.ZonedDateTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,13 @@ class ScheduleTest {
     assertThat(Schedule.parse(schedule).next(last)).isEqualTo(next);
   }
 
+  @Test
+  void aSampleIsAnOptionAndAnotherSchedule() {
+    Schedule sampled = Schedule.parse("verify 5% daily 05:00");
+    assertThat(sampled.command()).containsExactly("verify", "--sample=5%", "--");
+    assertThat(sampled.id()).isNotEqualTo(Schedule.parse("verify daily 05:00").id());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -32,6 +40,7 @@ class ScheduleTest {
         "gc daily 25:00",
         "gc weekly s 03:00",
         "gc every 0h",
+        "gc 5% every 1h",
         "gc every 6"
       })
   void rejectsInvalidSchedules(String text) {

@@ -160,7 +160,8 @@ class DefaultStoreTest {
       throws Exception {
     write(
         "intarsia",
-        "#!/bin/sh\ncase $1 in where) echo \"$HOST\";; serve|node) echo \"$INTARSIA_STORE\";; esac");
+        "#!/bin/sh\n"
+            + "case $1 in where) echo \"$HOST\";; serve|node) echo \"$INTARSIA_STORE\";; esac");
     assertThat(home.resolve("intarsia").toFile().setExecutable(true)).isTrue();
     ProcessBuilder shell = new ProcessBuilder("sh", "src/package/" + script, "start");
     shell.environment().clear();
@@ -200,5 +201,23 @@ class DefaultStoreTest {
 
     assertThat(new String(out, StandardCharsets.UTF_8))
         .endsWith("--socket-user u " + passed + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gc every 6h, serve --schedule verify 5% daily 05:00 --schedule gc every 6h",
+    "verify every 6h, serve --schedule verify every 6h"
+  })
+  void theServiceVerifiesASampleUnlessToldOtherwise(String schedule, String passed)
+      throws Exception {
+    write("intarsia", "#!/bin/sh\necho \"$*\"");
+    assertThat(home.resolve("intarsia").toFile().setExecutable(true)).isTrue();
+    ProcessBuilder shell = new ProcessBuilder("sh", "src/package/serve.sh", "--schedule", schedule);
+    shell
+        .environment()
+        .putAll(Map.of("PATH", home + ":/usr/bin:/bin", "INTARSIA_STORE", home.toString()));
+
+    assertThat(shell.start().inputReader(StandardCharsets.UTF_8).readAllLines())
+        .containsExactly(passed);
   }
 }
