@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -79,11 +80,19 @@ class LiveDirectoryTest {
     assertThat(cli.run("clone", "vm", point.resolve("clone.qcow2")).err())
         .contains("is a raw disk");
     assertThat(cli.run("clone", "vm", point.resolve("clone.raw")).err()).isEmpty();
+    Path clone = point.resolve("clone.raw");
+    for (String text : List.of("first", "second")) {
+      Files.writeString(clone, text, StandardOpenOption.WRITE);
+      cli.good("commit", clone, "vm");
+    }
+    cli.good("checkin", Images.random(directory.resolve("newer"), 8, 1 << 20), "vm");
+    Files.writeString(clone, "third", StandardOpenOption.WRITE);
+    cli.refused("lacks the changes of vm@4", "commit", clone, "vm");
     cli.good("umount", point);
     assertThat(Cli.end(server).status()).isZero();
 
     Path back = directory.resolve("back");
-    cli.good("checkout", "vm", back);
+    cli.good("checkout", "vm@1", back);
     assertThat(Files.mismatch(disk, back)).isEqualTo(-1);
   }
 
