@@ -21,4 +21,3 @@ pg_conftool 15 main set log_connections on
 sed -i '/^host *replication/d' /etc/postgresql/15/main/pg_hba.conf
 echo 'create_main_cluster = false' >>/etc/postgresql-common/createcluster.conf
 sed -i 's/rotate 10/rotate 30/' /etc/logrotate.d/postgresql-common
-usermod --shell /usr/sbin/nologin backup

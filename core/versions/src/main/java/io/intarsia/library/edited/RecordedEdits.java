@@ -60,8 +60,13 @@ public record RecordedEdits(Workspace workspace, Catalog catalog) {
     if (parent.imageId() != id.imageId() && id.number() > 1) {
       inputs.add(new VersionId(id.imageId(), id.number() - 1)); // what was rebased
     }
-    LinuxTree tree = tree(id);
-    return tree == null ? EditedFiles.NONE : step(parent, tree, catalog.status(id).patchStep());
+    try {
+      LinuxTree tree = tree(id);
+      return tree == null ? EditedFiles.NONE : step(parent, tree, catalog.status(id).patchStep());
+    } catch (LibraryException | DamagedException | MissingChunkException e) {
+      DebugLog.ignored("a damaged earlier version counts as removed", e);
+      return EditedFiles.NONE;
+    }
   }
 
   /** A pushed version brings its sender's value. */

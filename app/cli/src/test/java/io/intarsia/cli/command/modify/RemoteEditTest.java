@@ -12,7 +12,12 @@ import io.intarsia.cli.Run;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.edited.EditedFiles;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.remote.client.RemoteLibrary;
+import io.intarsia.remote.client.ServerAccess;
+import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.testing.Needs;
 import io.intarsia.testing.Privilege;
 import java.io.IOException;
@@ -121,6 +126,32 @@ class RemoteEditTest {
     DiskScript.run(home, "e2fsck -fn app.raw");
     try (var files = Files.walk(home.resolve(".local/state/intarsia/clones"))) {
       assertThat(files.filter(Files::isRegularFile)).isEmpty();
+    }
+  }
+
+  @Test
+  void theServerRecordsTheEditedFiles() throws Exception {
+    start(Setting.ENCRYPTED_OWNER);
+    DiskScript.run(home, "put web/etc/own one; rm web.raw; mke2fs -q -t ext4 -d web web.raw 64M");
+    good("checkin ~/web.raw app --derived-from web");
+    good("edit app -- rm numbers");
+    good("edit web -- touch fix");
+    good("rebase app --onto web");
+
+    String token = store.prepare("token create reader --user builder").strip();
+    try (Library remote =
+        RemoteLibrary.open(
+            new ServerAccess(
+                new ServerAddress(null, false, "127.0.0.1", store.port(), ""),
+                token,
+                null,
+                false,
+                null,
+                null))) {
+      EditedFiles edited = remote.editedFiles(ImageReference.parse("app"));
+      assertThat(edited.paths()).containsOnlyKeys("/etc/own", "/numbers", "/fix");
+      assertThat(edited.of("/etc/own").hasAdded("one")).isTrue();
+      assertThat(edited.of("/numbers").deleted()).isTrue();
     }
   }
 

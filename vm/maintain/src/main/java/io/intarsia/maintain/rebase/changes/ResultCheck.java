@@ -74,7 +74,7 @@ final class ResultCheck {
       return changes.staysDeleted(path);
     }
     if (RecordFile.of(path) != null) {
-      return lacksAccounts(ours, path) || Privileges.areRegained(changes, result, path);
+      return lacksAccounts(ours, path);
     }
     if (our != null && now != null && isEditedConfiguration(path)) {
       boolean isReset =
@@ -233,7 +233,8 @@ final class ResultCheck {
   private boolean lacksAccounts(Side side, String path) throws IOException {
     Set<String> added = accounts(side, path);
     added.removeAll(accounts(common, path));
-    return !accounts(result, path).containsAll(added);
+    return !accounts(result, path).containsAll(added)
+        || Privileges.areRegained(changes, result, path);
   }
 
   private static Set<String> accounts(Side side, String path) throws IOException {
