@@ -148,6 +148,11 @@ public sealed interface CatalogChange {
       return new DefaultSet(imageId, number, false, false, List.of());
     }
 
+    /** Whether it selects a version, instead of keeping or restoring the default. */
+    public boolean isChoice() {
+      return releasesVersion() || !(isFallback || isAutomatic);
+    }
+
     public boolean releasesVersion() {
       return statuses.stream().anyMatch(each -> each.status().state() == ReleaseState.RELEASED);
     }

@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -268,30 +270,56 @@ public final class ReleaseRules {
     Image image = image(set.imageId());
     Long number = set.number() != null || image == null ? set.number() : image.newestVersion();
     Version chosen = number == null ? null : catalog.version(new VersionId(set.imageId(), number));
-    if (image != null && chosen != null && !Objects.equals(number, image.defaultVersion())) {
-      if (!set.releasesVersion()
-          && (catalog.status(chosen.id()).state() != ReleaseState.RELEASED
-              || states.isSuperseded(chosen.id()))) {
-        changes.add(decision(chosen.id(), ReleaseState.RELEASED));
-      }
-      for (Version version : catalog.versions(image.id(), false)) {
-        ReleaseState state = states.status(image, version).state();
-        if (!version.id().equals(chosen.id()) && state != catalog.status(version.id()).state()) {
-          changes.add(decision(version.id(), state));
-        }
-      }
-      changes.addAll(rollbacksByRemoval(chosen.id()));
-      boolean isRollback = !states.status(image, chosen).state().wasNeverReleased();
-      for (Version replaced : states.replacedBy(image, chosen)) {
-        if (!isRollback) {
-          changes.add(signed(replaced.id(), ReleaseStates.SUPERSEDED));
-        } else if (replaced.present() || states.isSuperseded(replaced.id())) {
-          changes.add(decision(replaced.id(), ReleaseState.WITHDRAWN));
+    if (image == null || chosen == null) {
+      return withStatuses(set, changes);
+    }
+    boolean moves = !Objects.equals(number, image.defaultVersion());
+    if (!moves && (set.number() == null || !set.isChoice())) {
+      return withStatuses(set, changes);
+    }
+    if (!set.releasesVersion()
+        && (states.isSuperseded(chosen.id())
+            || (moves && catalog.status(chosen.id()).state() != ReleaseState.RELEASED))) {
+      changes.add(decision(chosen.id(), ReleaseState.RELEASED));
+    }
+    changes.addAll(rollbacksByRemoval(chosen.id()));
+    changes.addAll(othersAfter(image, chosen, moves));
+    return withStatuses(set, changes);
+  }
+
+  private static DefaultSet withStatuses(DefaultSet set, List<VersionStatus.Entry> statuses) {
+    return new DefaultSet(
+        set.imageId(), set.number(), set.isAutomatic(), set.isFallback(), statuses);
+  }
+
+  /** The other versions' new states, and those that so far follow only from the default version. */
+  private List<VersionStatus.Entry> othersAfter(Image image, Version chosen, boolean moves)
+      throws IOException {
+    boolean isRollback = !states.status(image, chosen).state().wasNeverReleased();
+    Set<VersionId> replaced =
+        states.replacedBy(image, chosen).stream().map(Version::id).collect(Collectors.toSet());
+    List<VersionStatus.Entry> changes = new ArrayList<>();
+    boolean isNewer = true;
+    int removed = 0;
+    for (Version version : catalog.versions(image.id(), true).reversed()) {
+      VersionId id = version.id();
+      isNewer &= !id.equals(chosen.id());
+      // A record cannot hold years of expired backups. An undelete makes up for the rest.
+      boolean isRecorded =
+          version.present()
+              ? moves
+              : isNewer && removed++ < MAX_PASSED_OVER && states.wasReleased(version);
+      if (replaced.contains(id) && !isRollback) {
+        changes.add(signed(id, ReleaseStates.SUPERSEDED));
+      } else if (isRecorded && !id.equals(chosen.id())) {
+        ReleaseState state =
+            replaced.contains(id) ? ReleaseState.WITHDRAWN : states.status(image, version).state();
+        if (state != catalog.status(id).state()) {
+          changes.add(decision(id, state));
         }
       }
     }
-    return new DefaultSet(
-        set.imageId(), set.number(), set.isAutomatic(), set.isFallback(), changes);
+    return changes.reversed();
   }
 
   private VersionStatus.Entry decision(VersionId id, ReleaseState state) {

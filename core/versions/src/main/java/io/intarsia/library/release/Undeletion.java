@@ -4,7 +4,6 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.DefaultSet;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.record.VersionRecordCodec;
@@ -56,22 +55,14 @@ final class Undeletion {
         }
         case DefaultSet set when set.imageId() == image.id() -> {
           pinned = pinned != null || set.isAutomatic() ? pinned : set.number();
-          if (set.releasesVersion() || !(set.isFallback() || set.isAutomatic())) {
-            chosen = set.number() != null ? set.number() : released(set);
+          if (set.isChoice()) {
+            chosen = set.number();
             return;
           }
         }
         case null, default -> {}
       }
     }
-  }
-
-  private static @Nullable Long released(DefaultSet set) {
-    return set.statuses().stream()
-        .filter(each -> each.status().state() == ReleaseState.RELEASED)
-        .map(each -> each.id().number())
-        .findFirst()
-        .orElse(null);
   }
 
   /** Whether the image has gone back to an earlier version without recording that in this one. */

@@ -160,8 +160,9 @@ class ReleaseStateTest {
     run("add web", "add web", "remove web@2", "add web --keep-default", "undelete web@2");
     assertThat(states("")).isEqualTo("released released* candidate");
 
-    run("remove web@2", "default web@1", "undelete web@2");
-    assertThat(states("")).isEqualTo("released* withdrawn candidate");
+    run("remove web@2", "default web@1", "default web@3", "remove web@3", "undelete web@2");
+    assertThat(states("")).isEqualTo("released* withdrawn");
+    run("undelete web@3");
 
     run("default web@3", "remove web@3", "add web", "undelete web@3", "add web");
     assertThat(states("")).isEqualTo("released withdrawn released released released*");
