@@ -18,6 +18,7 @@ final class ReleaseModel {
     int number;
     ReleaseState state = CANDIDATE;
     boolean isPresent = true;
+    boolean isUpdate;
     @Nullable Version keptBehind; // the release that --keep-default has kept in its place
 
     Version(int age, @Nullable Version source) {
@@ -67,16 +68,21 @@ final class ReleaseModel {
     return true;
   }
 
-  /** Going back withdraws the newer releases that followed. A first release withdraws nothing. */
+  /**
+   * Going back withdraws the newer releases that followed; a first release does not. Removing the
+   * default was a rollback if patch had made it, or if an older version is released now.
+   */
   void release(Version version, boolean pins) {
-    int position = releases.indexOf(version);
-    for (Version other :
-        version.state.wasNeverReleased() ? List.<Version>of() : List.copyOf(releases)) {
-      if (other.age > version.age && releases.indexOf(other) > position) {
+    Version before = releases.isEmpty() ? version : current();
+    for (Version other : List.copyOf(releases)) {
+      int position = releases.indexOf(other);
+      boolean goesBack = !version.state.wasNeverReleased() && position > releases.indexOf(version);
+      boolean wasTakenBack = position > releases.indexOf(before) && other.number > before.number;
+      if (other.age > version.age ? goesBack || wasTakenBack : wasTakenBack && other.isUpdate) {
         other.state = WITHDRAWN;
-        releases.remove(other);
       }
     }
+    releases.removeIf(each -> each.state == WITHDRAWN);
     releases.remove(version);
     releases.add(version);
     version.state = RELEASED;

@@ -127,8 +127,8 @@ class ReleaseModelTest {
         Map<String, Integer> after = world.read(library.show(web(null)).summary().reference());
         assertThat(
                 isChoice
-                    || before.keySet().stream()
-                        .allMatch(name -> after.getOrDefault(name, 0) >= before.get(name)))
+                    || before.entrySet().stream()
+                        .allMatch(each -> after.getOrDefault(each.getKey(), 0) >= each.getValue()))
             .as("the release %s has the changes of the previous one, %s", after, before)
             .isTrue();
         compare();
@@ -282,6 +282,7 @@ class ReleaseModelTest {
     if (isDue) {
       Version version = new Version(++age, from);
       version.number = lastNumber();
+      version.isUpdate = true;
       model.versions.add(version);
       if (isUpdateSpent) {
         version.state = ReleaseState.REJECTED;
@@ -304,7 +305,12 @@ class ReleaseModelTest {
 
   private void followNewest() throws Exception {
     run("default web newest", true);
-    chosen(Collections.max(present(), Comparator.comparingInt(each -> each.age)), false);
+    Version newest = Collections.max(present(), Comparator.comparingInt(each -> each.age));
+    if (newest.equals(model.current())) {
+      model.pin = null;
+    } else {
+      chosen(newest, false);
+    }
   }
 
   private void chosen(Version version, boolean pins) {
@@ -328,6 +334,7 @@ class ReleaseModelTest {
       Version version = any(each -> !each.isPresent);
       run("undelete web@" + version.number, true);
       version.isPresent = true;
+      isChoice = version.equals(model.current());
     }
   }
 
