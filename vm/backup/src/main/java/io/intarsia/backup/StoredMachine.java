@@ -85,8 +85,13 @@ public record StoredMachine(
    * @param consistency {@code off}, {@code frozen} or {@code crash}
    * @param freeze {@code none}, {@code held}, {@code lapsed} or {@code failed}
    * @param time the point in time, in RFC 3339; only if the VM has live images
+   * @param hostId tells hosts of the same name apart
+   * @param process identifies the QEMU process of a running VM
    */
-  public record Origin(String host, String consistency, String freeze, String time) {}
+  public record Origin(
+      String host, String consistency, String freeze, String time, String hostId, String process) {
+    public static final Origin UNKNOWN = new Origin("", "", "", "", "", "");
+  }
 
   /** The machine of a version; null if the version is not a VM backup. */
   public static @Nullable StoredMachine of(Library library, VersionDetails version)
@@ -107,7 +112,12 @@ public record StoredMachine(
             attachment(library, version, VARIABLES),
             root.get("autostart").equals("yes"),
             new Origin(
-                root.get("host"), root.get("consistency"), root.get("freeze"), root.get("time")),
+                root.get("host"),
+                root.get("consistency"),
+                root.get("freeze"),
+                root.get("time"),
+                root.get("host-id"),
+                root.get("process")),
             deviceFiles(library, version),
             DroppedRanges.read(root));
   }
@@ -191,6 +201,12 @@ public record StoredMachine(
             .set("freeze", origin.freeze);
     if (!origin.time.isEmpty()) {
       metadata.set("time", origin.time);
+    }
+    if (!origin.hostId.isEmpty()) {
+      metadata.set("host-id", origin.hostId);
+    }
+    if (!origin.process.isEmpty()) {
+      metadata.set("process", origin.process);
     }
     for (int i = 0; i < disks.size(); i++) {
       Disk disk = disks.get(i);

@@ -29,7 +29,7 @@ class StoredVariablesTest {
             List.of(),
             compressed.toByteArray(),
             false,
-            new StoredMachine.Origin("", "", "", ""),
+            StoredMachine.Origin.UNKNOWN,
             List.of(),
             DroppedRanges.NONE));
   }

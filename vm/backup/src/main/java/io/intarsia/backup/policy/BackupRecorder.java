@@ -3,6 +3,8 @@ package io.intarsia.backup.policy;
 import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
+import io.intarsia.backup.take.Twins;
+import io.intarsia.backup.take.Vm;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import java.io.IOException;
@@ -28,12 +30,16 @@ public final class BackupRecorder {
     if (result != null) {
       warnings.removeAll(result.listingWarnings()); // the list derives them from the version
     }
+    // A copy that shares its UUID must not change the state of the original.
+    Vm vm = outcome.vm();
+    String uuid =
+        outcome.image().equals(Twins.imageOfCopy(vm)) ? Twins.copyOf(vm).uuid() : vm.uuid();
     library
         .backups()
         .report(
             new BackupAttempt(
                 outcome.vm().name(),
-                outcome.vm().uuid(),
+                uuid,
                 outcome.host(),
                 outcome.image().isEmpty() ? ImageName.of(library, outcome.vm()) : outcome.image(),
                 result == null ? null : result.version().version(),

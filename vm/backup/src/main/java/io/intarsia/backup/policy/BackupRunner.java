@@ -4,6 +4,7 @@ import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
+import io.intarsia.backup.take.Twins;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.debug.DebugLog;
@@ -67,7 +68,15 @@ public record BackupRunner(
     DebugLog.event("backup of {} started", DebugLog.name(vm.name()));
     try {
       image = task.image() == null ? ImageName.of(library, vm) : image;
+      Twins twins = new Twins(library, vm, hostname, host.process(vm));
+      String conflict = null;
       IOException unprotected = protectBases(vm, warnings);
+      if (twins.isCopy()) {
+        conflict = twins.conflict(image);
+        image = Twins.imageOfCopy(vm);
+      } else {
+        unprotected = separate(twins, image, warnings, unprotected);
+      }
       preparation.run();
       result = host.backUp(library, request(task, image, log, gaps::add), warnings);
       if (result != null) {
@@ -76,7 +85,7 @@ public record BackupRunner(
           throw unprotected;
         }
         removed = BackupRetention.apply(library, image, task, warnings);
-        error = result.error();
+        error = result.error() == null ? conflict : result.error();
       }
     } catch (IOException | UncheckedIOException e) {
       DebugLog.failed("a VM's backup", e);
@@ -119,6 +128,20 @@ public record BackupRunner(
     } catch (IOException e) {
       return new LibraryException(
           "cannot protect the bases of the live images on mirrors: " + message(e), e);
+    }
+  }
+
+  /** Returns the error that must stop the retention, since that could keep the copy's backups. */
+  private static @Nullable IOException separate(
+      Twins twins, String image, Progress warnings, @Nullable IOException earlier) {
+    try {
+      twins.separate(image, warnings);
+      return earlier;
+    } catch (IOException e) {
+      return new LibraryException(
+          "another running VM may have the same UUID, and its backups cannot be moved: "
+              + message(e),
+          e);
     }
   }
 

@@ -48,7 +48,8 @@ record BackupFinder(LibraryServices library, Consumer<String> warnings) {
         throw new NoSuchVersionException(
             "no matching backup found for '"
                 + text
-                + "'; a version is a number, 'latest', 'default' or a date, as in NAME@3 or NAME@2026-12-01. Run 'intarsia backups' to list the VMs");
+                + "'; a version is a number, 'latest', 'default' or a date, as in NAME@3 or"
+                + " NAME@2026-12-01. Run 'intarsia backups' to list the VMs");
       }
       return notAVm(text, name);
     }
@@ -128,7 +129,10 @@ record BackupFinder(LibraryServices library, Consumer<String> warnings) {
   }
 
   /** The VM that had the name last, provided that it clearly replaced all others. */
-  private static KnownVm choose(String name, List<KnownVm> matches) throws LibraryException {
+  private static KnownVm choose(String name, List<KnownVm> named) throws LibraryException {
+    List<KnownVm> originals =
+        named.stream().filter(vm -> named.stream().noneMatch(vm::yieldsTo)).toList();
+    List<KnownVm> matches = originals.isEmpty() ? named : originals;
     KnownVm newest =
         matches.stream()
             .max(Comparator.comparingLong(KnownVm::imageId).thenComparingInt(vm -> -vm.laterVms()))

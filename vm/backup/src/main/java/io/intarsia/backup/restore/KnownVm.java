@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.library.backup.BackupStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The backups of one VM in one image.
  *
+ * @param original the UUID of the VM of which it is a restored copy; otherwise empty
  * @param host null unless the backup list names this image for the VM
  * @param imageId higher for images that were created later
  * @param version the VM's newest backup in the image
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record KnownVm(
     String name,
     String uuid,
+    String original,
     @Nullable String host,
     String image,
     long imageId,
@@ -36,6 +39,12 @@ record KnownVm(
     return name.equals(other.name)
         && (host == null || other.host == null || host.equals(other.host))
         && (image.equals(other.image) ? laterVms < other.laterVms : first.isAfter(other.last));
+  }
+
+  /** Whether this is a copy of another VM, and that one's backups have not ended long before. */
+  boolean yieldsTo(KnownVm other) {
+    return original.equalsIgnoreCase(other.uuid)
+        && !last.isAfter(other.last.plus(BackupStatus.USUAL_MAX_AGE));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.intarsia.backup.restore;
 import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
@@ -99,6 +100,7 @@ record KnownVms(
             new KnownVm(
                 domain.text("name"),
                 uuid,
+                Identity.originalOf(domain),
                 listed.stream()
                     .filter(vm -> vm.uuid().equals(uuid))
                     .map(BackupStatus::host)

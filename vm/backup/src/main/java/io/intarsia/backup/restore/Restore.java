@@ -130,7 +130,13 @@ public record Restore(
     Xml domain = Xml.parse(Objects.requireNonNullElse(request.definition(), machine.definition()));
     Xml rollback = PendingRollback.of(domain); // a safety backup has one
     PendingRollback.set(domain, null);
-    Identity identity = Identity.of(Xml.parse(machine.definition()), domain, host, request.name());
+    String otherHost =
+        request.isOriginalGone()
+            ? null
+            : OtherHost.ofNewest(library, version.name(), machine, virsh.run("hostname").strip());
+    Identity identity =
+        Identity.of(
+            Xml.parse(machine.definition()), domain, host, request.name(), otherHost != null);
     HostFindings findings = new HostFindings();
     UefiVariables variables = UefiVariables.of(machine);
     boolean variablesFit = hypervisor.adapt(domain, variables.size(), request.trusted(), findings);
@@ -156,11 +162,8 @@ public record Restore(
             bootPlaces);
     Definition definition =
         Definition.of(domain.toString(), identity, storage, host, request.trusted());
-    String origin = machine.origin().host();
-    if (!request.isOriginalGone()
-        && !origin.isEmpty()
-        && !OtherHost.isSame(origin, virsh.run("hostname").strip())) {
-      definition = definition.disconnectedFrom(origin);
+    if (otherHost != null) {
+      definition = definition.disconnectedFrom(otherHost);
     }
     networks.check(Xml.parse(definition.text()), findings);
     reportObstacles(findings, request.start());

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.StoredMachine;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
@@ -108,6 +109,20 @@ public final class OtherHost {
     return version.image().equals(good.image())
         && unreadable.stream().noneMatch(each -> each.version() == good.version())
         && version.lost() == 0;
+  }
+
+  /** The host of the VM's newest backup in an image; null if that is this one, or unknown. */
+  public static @Nullable String ofNewest(
+      LibraryServices library, String image, StoredMachine backup, String host) throws IOException {
+    LastBackup newest = LastBackup.find(library, image, Vm.of(backup));
+    StoredMachine.Origin origin = (newest == null ? backup : newest.machine()).origin();
+    return isSame(origin, host, HostFacts.id()) ? null : origin.host();
+  }
+
+  /** Compares as much as both sides know. */
+  static boolean isSame(StoredMachine.Origin origin, String host, String id) {
+    return (origin.host().isEmpty() || host.isEmpty() || isSame(origin.host(), host))
+        && (origin.hostId().isEmpty() || id.isEmpty() || origin.hostId().equals(id));
   }
 
   /** libvirt reports a host's name with its domain only while the resolver knows that. */

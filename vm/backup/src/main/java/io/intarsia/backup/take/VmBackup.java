@@ -257,7 +257,12 @@ public record VmBackup(
         Firmware.variables(state, directories, scope()),
         autostart,
         new StoredMachine.Origin(
-            request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT), time),
+            request.host(),
+            consistency.key(),
+            freeze.name().toLowerCase(Locale.ROOT),
+            time,
+            HostFacts.id(),
+            state.get("id").isEmpty() ? "" : HostFacts.process(directories, request.vm())),
         new DeviceFiles(virsh, directories, scope()).read(state, Xml.parse(definition)),
         DroppedRanges.NONE);
   }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.LibraryServices;
@@ -19,6 +20,9 @@ public interface VmHost {
 
   /** The names of the NBD exports that a VM's disks and their backing images read. */
   List<String> exports(Vm vm) throws IOException;
+
+  /** Identifies the VM's QEMU process; empty if it has none, or that is unknown. */
+  String process(Vm vm) throws IOException;
 
   /** See {@link VmBackup#run}. */
   @Nullable BackupResult backUp(LibraryServices library, BackupRequest request, Progress progress)
@@ -47,6 +51,11 @@ public interface VmHost {
           .filter(each -> each.name().equals("source") && each.get("protocol").equals("nbd"))
           .map(source -> source.get("name"))
           .toList();
+    }
+
+    @Override
+    public String process(Vm vm) throws IOException {
+      return HostFacts.process(new Directories(virsh.uri(), System.getenv()), vm);
     }
 
     @Override

@@ -42,7 +42,7 @@ class NewDeviceFilesTest {
             List.of(),
             null,
             false,
-            new StoredMachine.Origin("", "", "", ""),
+            StoredMachine.Origin.UNKNOWN,
             files,
             DroppedRanges.NONE);
     Directories directories = new Directories("qemu:///session", Map.of("HOME", home.toString()));

@@ -25,7 +25,7 @@ class RestoreTargetsTest {
             List.of(new StoredMachine.Disk(target, "", false, "", "", "")),
             null,
             false,
-            new StoredMachine.Origin("", "", "", ""),
+            StoredMachine.Origin.UNKNOWN,
             List.of(),
             DroppedRanges.NONE);
     return RestoreTargets.of(vm, machine, copies, directory, directory);

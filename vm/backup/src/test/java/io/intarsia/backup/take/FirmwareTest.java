@@ -42,7 +42,7 @@ class FirmwareTest {
                     List.of(),
                     variables,
                     false,
-                    new StoredMachine.Origin("", "", "", ""),
+                    StoredMachine.Origin.UNKNOWN,
                     List.of(),
                     DroppedRanges.NONE)
                 .openVariables())

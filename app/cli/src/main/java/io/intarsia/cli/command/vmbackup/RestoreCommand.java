@@ -98,8 +98,8 @@ public final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> originalGone =
       flag(
           "--original-gone",
-          "Connect the NICs even if the backup was made on another host. Use this only if the VM no"
-              + " longer runs there.");
+          "Continue the VM, with its UUID, its backups and connected NICs, even if it was last"
+              + " backed up on another host. Use this only if it no longer runs there.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done, or why it would be refused, and change nothing.");
 

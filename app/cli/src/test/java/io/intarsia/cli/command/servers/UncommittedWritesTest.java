@@ -90,7 +90,8 @@ class UncommittedWritesTest {
   @AfterEach
   void disconnect() throws SQLException {
     sql(
-        "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()");
+        "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database()"
+            + " and pid <> pg_backend_pid()");
   }
 
   private static String[] on(Path host, String... words) {
@@ -233,7 +234,7 @@ class UncommittedWritesTest {
       stored.add(new StoredMachine.Disk(target, "nbd live/" + name, false, "", "", ""));
       disks.add(new GivenMachine.Disk(new MemorySource(target, new byte[512]), 512, null));
     }
-    var origin = new StoredMachine.Origin("", "", "", time);
+    var origin = new StoredMachine.Origin("", "", "", time, "", "");
     var machine =
         new StoredMachine(
             "<domain/>", "", stored, null, false, origin, List.of(), DroppedRanges.NONE);

@@ -100,7 +100,7 @@ public class RestoreCommandTest {
             List.of(new StoredMachine.Disk("vda", "", false, "", "", "")),
             variables.toByteArray(),
             false,
-            new StoredMachine.Origin("", "", "", ""),
+            StoredMachine.Origin.UNKNOWN,
             List.of(),
             DroppedRanges.NONE);
     GivenMachine.Disk disk = new GivenMachine.Disk(new MemorySource("vda", data), 512, null);

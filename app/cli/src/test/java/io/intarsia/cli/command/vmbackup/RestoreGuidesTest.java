@@ -127,7 +127,7 @@ class RestoreGuidesTest {
             List.of(new StoredMachine.Disk("vda", "", false, "", "", "")),
             null,
             false,
-            new StoredMachine.Origin("", "", "", ""),
+            StoredMachine.Origin.UNKNOWN,
             List.of(),
             DroppedRanges.NONE);
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {

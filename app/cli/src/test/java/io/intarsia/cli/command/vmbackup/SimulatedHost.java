@@ -17,6 +17,7 @@ import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.MirrorAddress;
+import io.intarsia.command.SavedTokens;
 import io.intarsia.command.table.CommandType;
 import io.intarsia.command.table.Commands;
 import io.intarsia.command.terminal.KeyInput;
@@ -41,6 +42,8 @@ import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.nightly.worker.TaskProgress;
 import io.intarsia.nightly.worker.WorkerReplies;
+import io.intarsia.remote.client.RemoteLibrary;
+import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
 import io.intarsia.remote.protocol.Wire;
@@ -90,6 +93,9 @@ public final class SimulatedHost implements VmHost {
 
   /** The gaps of every guest's backup, unless their names are excluded. */
   public final List<Gap> gaps = new CopyOnWriteArrayList<>();
+
+  /** Identifies the QEMU process of a guest by its UUID, if a test needs that. */
+  public final Map<String, String> processes = new ConcurrentHashMap<>();
 
   /** The output of the latest job. */
   public final List<String> log = new CopyOnWriteArrayList<>();
@@ -168,6 +174,10 @@ public final class SimulatedHost implements VmHost {
 
       @Override
       public LibraryServices openStore() throws IOException {
+        ServerAddress server = ServerAddress.parse(settings.get(Key.STORE));
+        if (server != null) {
+          return RemoteLibrary.open(new SavedTokens(settings.environment()).access(server, null));
+        }
         return LocalServices.of(
             Libraries.open(
                 stores.apply(Path.of(settings.get(Key.STORE))),
@@ -317,6 +327,11 @@ public final class SimulatedHost implements VmHost {
   }
 
   @Override
+  public String process(Vm vm) {
+    return processes.getOrDefault(vm.uuid(), "");
+  }
+
+  @Override
   public String hostname() {
     return name;
   }
@@ -362,7 +377,7 @@ public final class SimulatedHost implements VmHost {
             List.of(new StoredMachine.Disk("vda", "disk", false, "", "", "")),
             null,
             false,
-            new StoredMachine.Origin(name, consistency.key(), "none", ""),
+            new StoredMachine.Origin(name, consistency.key(), "none", "", "", process(vm)),
             List.of(),
             DroppedRanges.NONE);
     var disk = new GivenMachine.Disk(new MemorySource("vda", guest.disk()), 512, null);

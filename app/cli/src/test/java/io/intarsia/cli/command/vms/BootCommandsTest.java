@@ -74,7 +74,7 @@ class BootCommandsTest {
                       targets,
                       null,
                       false,
-                      new StoredMachine.Origin("", "", "", ""),
+                      StoredMachine.Origin.UNKNOWN,
                       List.of(),
                       DroppedRanges.NONE)
                   .files(),

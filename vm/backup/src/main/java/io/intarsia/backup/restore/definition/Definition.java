@@ -58,13 +58,12 @@ public record Definition(
   public Definition disconnectedFrom(String otherHost) throws IOException {
     Xml domain = Xml.parse(text);
     List<String> macs = Nics.disconnectAll(domain);
-    if (macs.isEmpty()) {
-      return this;
-    }
+
     String note =
-        "the backup was made on host "
+        "the original may still run on host "
             + otherHost
-            + ", where the original may still run; --original-gone keeps the NICs connected";
+            + ", so this VM is a copy with its own UUID and backups; --original-gone keeps the"
+            + " UUID, and the NICs connected";
     return new Definition(
         domain.toString(),
         granted,

@@ -53,7 +53,7 @@ class DefinitionTest {
             stored.contains("<nvram") ? Path.of("/new/web.fd") : null,
             Map.of(),
             Map.of());
-    Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null);
+    Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null, false);
     return Definition.of(stored, identity, storage, host, trusted);
   }
 
@@ -111,7 +111,9 @@ class DefinitionTest {
             + "<graphics type='spice' port='5907' tlsPort='5908' websocket='5909' autoport='no'/>";
     Definition restored = restore(domain(top, devices), WITH_ORIGINAL, true);
     Xml vm = Xml.parse(restored.text());
-    assertThat(restored.text()).doesNotContain(UUID, MAC, "\"4711\"", "\"590");
+    assertThat(restored.text())
+        .containsOnlyOnce(UUID)
+        .doesNotContain(">" + UUID, MAC, "\"4711\"", "\"590");
     assertThat(vm.text("name")).isEqualTo("web-restored");
     assertThat(vm.text("sysinfo/system/entry")).isEqualTo(vm.text("uuid"));
     assertThat(vm.get("devices/graphics", "autoport")).isEqualTo("yes");
@@ -125,11 +127,12 @@ class DefinitionTest {
     Xml stored = Xml.parse(domain("", ""));
     Host renamed = new Host(Set.of("www"), Set.of(UUID), Set.of(), Set.of());
     Host replaced = new Host(Set.of("web", "web-restored"), Set.of(), Set.of(), Set.of());
-    assertThat(Identity.of(stored, stored, renamed, null).uuid()).isNotEqualTo(UUID);
-    assertThat(Identity.of(stored, stored, replaced, null).name()).isEqualTo("web-restored-2");
-    assertThat(Identity.of(stored, stored, EMPTY, "www"))
-        .isEqualTo(new Identity("www", UUID, false));
-    assertThatThrownBy(() -> Identity.of(stored, stored, renamed, "www"))
+    assertThat(Identity.of(stored, stored, renamed, null, false).uuid()).isNotEqualTo(UUID);
+    assertThat(Identity.of(stored, stored, replaced, null, false).name())
+        .isEqualTo("web-restored-2");
+    assertThat(Identity.of(stored, stored, EMPTY, "www", false))
+        .isEqualTo(new Identity("www", UUID, false, null));
+    assertThatThrownBy(() -> Identity.of(stored, stored, renamed, "www", false))
         .hasMessageContaining("exists");
   }
 
@@ -139,6 +142,15 @@ class DefinitionTest {
     Definition restored = restore(domain("", NIC), other, false);
     assertThat(restored.text()).contains(UUID).doesNotContain(MAC);
     assertThat(restored.notes()).anyMatch(note -> note.contains("another VM"));
+  }
+
+  @Test
+  void aCopyOnAnotherHostKeepsOnlyTheNameAndRecordsItsOriginal() throws IOException {
+    Xml domain = Xml.parse(domain("", ""));
+    Identity.of(domain, domain, EMPTY, null, true).writeInto(domain);
+    assertThat(domain.text("name")).isEqualTo("web");
+    assertThat(domain.text("uuid")).isNotEqualTo(UUID);
+    assertThat(Identity.originalOf(Xml.parse(domain.toString()))).isEqualTo(UUID);
   }
 
   @Test
@@ -259,7 +271,7 @@ class DefinitionTest {
     Xml stored = Xml.parse(domain("", ""));
     String other = UUID.replace("0001", "0002");
     Xml edited = Xml.parse(domain("", "").replace(">web<", ">www<").replace(UUID, other));
-    assertThat(Identity.of(stored, edited, WITH_ORIGINAL, null))
-        .isEqualTo(new Identity("www", other, true));
+    assertThat(Identity.of(stored, edited, WITH_ORIGINAL, null, false))
+        .isEqualTo(new Identity("www", other, true, UUID));
   }
 }
