@@ -18,7 +18,7 @@ cd "$work"
 exec </dev/null
 
 settings() {
-  for file in postfix/{main,master}.cf aliases ssh/ssh{,d}_config postgresql/15/main/{postgresql,pg_hba}.conf \
+  for file in postfix/main.cf aliases ssh/ssh{,d}_config postgresql/15/main/{postgresql,pg_hba}.conf \
     postgresql-common/createcluster.conf logrotate.d/postgresql-common passwd; do
     intarsia cat "$1:/etc/$file"
   done
@@ -44,6 +44,8 @@ intarsia patch edited derived built --advisories advisories --no-boot
 for image in edited derived built; do
   intarsia show $image --attempt latest --json >attempt
   jq -e '.result == "released" and (["openssh-server", "postfix", "postgresql-15", "postgresql-common"] - [.evidence.packages[].name] == [])' attempt
+  # Postfix's script adds a missing service to this file, of which no checksum or earlier version exists.
+  [ $image = derived ] || jq -e '.evidence.scriptChanges | any(. == "/etc/postfix/master.cf")' attempt
   settings $image | diff $image.settings -
-  echo "ok: $image; scripts changed $(jq -c .evidence.scriptChanges attempt)"
+  echo "ok: $image"
 done
