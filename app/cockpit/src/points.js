@@ -27,7 +27,7 @@ async function remove(status, vm, point) {
   const sentences = [
     `This is the backup of ${vm.vm} from ${formatTime(point.time)}.`,
     isLast && 'The VM has no other intact backup.',
-    point.damaged ? 'It is damaged, so you cannot undelete it.' : 'You can undelete it until its space is freed, normally after seven days.',
+    'You can undelete it until its space is freed, normally after seven days.',
     status.copies.some(copy => copy.kind === 'mirror') && 'The next run also removes it from the mirrors.',
   ];
   if (await isConfirmed('Delete', point.version, sentences.filter(Boolean).join(' '), 'danger')) {

@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.KeptRemovals;
 import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
@@ -279,7 +280,8 @@ final class MirrorUpdate {
   static LibraryException needsRepair(String file, String damage) {
     String advice =
         file.startsWith(RecordFile.PREFIX) || Layout.isService(file) || Layout.isSettings(file)
-            ? "if you have a mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia repair'"
+            ? "if you have a mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia"
+                + " repair'"
             : "run 'intarsia repair'";
     return new LibraryException(
         "the store is damaged (%s), so the mirror was left unchanged; %s"
@@ -414,8 +416,15 @@ final class MirrorUpdate {
   /** Deletes what the store no longer needs. No step leaves the index with a missing pack. */
   private void prune() throws IOException {
     List<String> unneeded = Layout.select(before.files().keySet(), file -> !isNeeded(file));
-    delete(Layout.select(unneeded, Layout::isSegment));
-    uploadChanged(StoreFile.CONDEMNED::matches);
+    if (unneeded.stream().anyMatch(Layout::isPack) && removedVersionsLackData()) {
+      progress.note(
+          "the mirror keeps freed data while a removed version that is damaged can be undeleted;"
+              + " 'intarsia remove --purge' gives that version up");
+      unneeded = Layout.select(unneeded, Layout::isService);
+    } else {
+      delete(Layout.select(unneeded, Layout::isSegment));
+      uploadChanged(StoreFile.CONDEMNED::matches);
+    }
     if (unneeded.contains(Condemned.KEY) && !Condemned.NONE.equals(damage.condemned())) {
       uploadCondemned(Condemned.NONE); // a delayed deletion could hit the next writer's list
     }
@@ -423,6 +432,13 @@ final class MirrorUpdate {
     // A spare copy without its original would look like a loss.
     delete(Layout.select(disposable, StoreFile.SERVICE_COPY::matches));
     delete(Layout.select(disposable, file -> !StoreFile.SERVICE_COPY.matches(file)));
+  }
+
+  /** The mirror may then have the only copy, in a pack that only its old segments list. */
+  private boolean removedVersionsLackData() throws IOException {
+    try (Workspace own = new Workspace(workspace)) {
+      return new KeptRemovals(own).lackData();
+    }
   }
 
   private List<String> withoutLost(List<String> unneeded) throws IOException {

@@ -24,7 +24,8 @@ public final class UndeleteCommand extends LibraryCommand {
         "Recover a removed version.",
         "Verifies the data, then restores the version under its old number. This is possible until"
             + " gc frees the data, normally after 7 days; the setting undelete.days changes that."
-            + " Run 'intarsia list --removed' to see the removed versions.");
+            + " Run 'intarsia list --removed' to see the removed versions.",
+        "A damaged version comes back too, so that you can repair it. The exit status is then 3.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }
 
@@ -36,7 +37,7 @@ public final class UndeleteCommand extends LibraryCommand {
     printReport(
         () -> new UndeleteJson(recovered.name(), number),
         text -> text.line("undeleted " + recovered));
-    return ExitStatus.DONE;
+    return library.show(recovered).summary().lost() > 0 ? ExitStatus.DAMAGE_FOUND : ExitStatus.DONE;
   }
 
   public record UndeleteJson(String image, int version) {}

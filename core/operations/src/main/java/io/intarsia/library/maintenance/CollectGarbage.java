@@ -55,7 +55,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
           Gc.run(workspace.store(), roots, limit, GcSignal.timeout(workspace.location()), position);
     }
     noteUpload(limit, done.rewrittenPacks());
-    forgetRemoved();
+    forgetRemoved(roots);
     return freed.after(done);
   }
 
@@ -89,17 +89,16 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     }
     FreedSpace freed = new FreedSpace(workspace);
     RewriteLimit limit = limit();
+    VersionRoots roots = new VersionRoots(workspace);
     Optional<StoreGcResult> done;
     try (Position position = position()) {
-      done =
-          Gc.runIfDead(
-              workspace.store(), new VersionRoots(workspace), limit, percent / 100.0, position);
+      done = Gc.runIfDead(workspace.store(), roots, limit, percent / 100.0, position);
     }
     if (done.isEmpty()) {
       return null;
     }
     noteUpload(limit, done.get().rewrittenPacks());
-    forgetRemoved();
+    forgetRemoved(roots);
     return freed.after(done.get());
   }
 
@@ -131,7 +130,8 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
   }
 
   /** Deletes the derived data of removed versions. */
-  private void forgetRemoved() throws IOException {
+  private void forgetRemoved(VersionRoots roots) throws IOException {
+    ManifestCopies.deleteUnused(workspace, roots.kept());
     IndexText text = new IndexText(workspace, progress);
     if (workspace.store().settings().gc().slack() == 0) {
       text.eraseRemoved();
@@ -143,7 +143,6 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     new EvidenceFiles(workspace).deleteUnused();
     CachedValues.forgetRemoved(workspace);
     workspace.store().filePages().retain(workspace::keptManifests);
-    ManifestCopies.deleteUnused(workspace);
   }
 
   private Position position() {

@@ -11,6 +11,7 @@ import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -30,7 +31,7 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
     if (!versions.isEmpty()) {
       versions(versions); // rejects unknown versions before any work is done
     }
-    RootsSource roots = new VersionRoots(workspace);
+    VersionRoots roots = new VersionRoots(workspace);
     RootsSource selected = new SelectedVersions(versions);
     FreedSpace freed = new FreedSpace(workspace);
     if (dryRun) {
@@ -41,6 +42,7 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
       StoreOptimizeResult done =
           Gc.optimize(
               workspace.store(), roots, selected, GcSignal.timeout(workspace.location()), position);
+      ManifestCopies.deleteUnused(workspace, roots.kept());
       return result(done, freed.after(done.gc()));
     }
   }

@@ -40,7 +40,9 @@ public interface RecoveryService {
   @Remote(name = "remove-with-grace", needs = Permission.OWNER)
   void removeWithGrace(ImageReference version) throws IOException;
 
-  /** Brings back a removed version whose data is intact, and returns its name and number. */
+  /**
+   * Brings back a removed version that gc has kept, even if damaged. Returns its name and number.
+   */
   @Remote(name = "undelete", needs = Permission.OWNER)
   ImageReference undelete(ImageReference version, Progress progress) throws IOException;
 

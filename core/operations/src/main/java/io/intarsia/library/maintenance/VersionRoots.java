@@ -7,6 +7,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.history.RemovedVersions;
+import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -14,6 +15,8 @@ import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roots for garbage collection as of the newest record: the manifests of all existing versions,
- * of the versions that back live images, and of removed versions that are retained and complete.
+ * of the versions that back live images, and of removed versions that are retained.
  */
 final class VersionRoots implements RootsSource {
   private final Workspace workspace;
@@ -29,6 +32,7 @@ final class VersionRoots implements RootsSource {
   private final RemovedVersions removals;
   private boolean keepsRemoved;
   private @Nullable LossWalk losses;
+  private Set<Fingerprint> kept = Set.of();
 
   VersionRoots(Workspace workspace) {
     this(workspace, Set.of());
@@ -67,19 +71,27 @@ final class VersionRoots implements RootsSource {
         manifests.add(Fingerprint.read(base.manifest(), 0));
       }
     }
+    List<Fingerprint> incomplete = new ArrayList<>();
     for (Version removed :
         keepsRemoved ? removals.removedAfter(catalog, Instant.MIN) : removals.retained(catalog)) {
       Fingerprint manifest = Fingerprint.read(removed.manifest(), 0);
       if (losses == null) {
         losses = LossWalk.of(workspace.store());
       }
-      // An incomplete one would stop gc. It was damaged, or freed under a shorter retention.
-      if (!without.contains(removed.id())
-          && !manifests.contains(manifest)
-          && !losses.walk(manifest)) {
-        manifests.add(manifest);
+      if (!without.contains(removed.id()) && !manifests.contains(manifest)) {
+        (losses.walk(manifest) ? incomplete : manifests).add(manifest);
       }
     }
-    return new Roots(List.copyOf(manifests), lastRecord);
+    if (!incomplete.isEmpty()) { // the others were freed under a shorter retention
+      incomplete.retainAll(new HashSet<>(ManifestCopies.manifests(workspace)));
+    }
+    kept = new HashSet<>(manifests);
+    kept.addAll(incomplete);
+    return new Roots(List.copyOf(manifests), lastRecord, incomplete);
+  }
+
+  /** The manifests that {@link #roots} last returned. */
+  Set<Fingerprint> kept() {
+    return kept;
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.library.repair;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Root;
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.history.KeptRemovals;
 import io.intarsia.library.maintenance.AffectedVersions;
 import io.intarsia.library.maintenance.CatalogCheck;
 import io.intarsia.library.maintenance.CatalogRebuild;
@@ -388,26 +389,36 @@ public final class Repair {
       restoration.salvage();
       SpareObjects spares = new SpareObjects(workspace, sources);
       walk = restoration.walk(spares);
-      List<Fingerprint> affected = new ArrayList<>();
-      for (Root root : roots) {
-        Fingerprint manifest = Fingerprint.read(root.manifest(), 0);
-        spares.beginVersion(manifest);
-        if (walk.walk(manifest)) {
-          affected.add(manifest);
-        }
-      }
+      List<Fingerprint> affected =
+          affected(
+              roots.stream().map(root -> Fingerprint.read(root.manifest(), 0)).toList(),
+              walk,
+              spares);
       // restored objects are readable only after they are published
       restoration.publish();
+      LossWalk removed = restoration.walk(spares);
+      if (!damaged.isEmpty() || !sources.list().isEmpty()) {
+        affected.addAll(affected(keptRemovals(workspace), removed, spares));
+        restoration.publish();
+      }
       Set<Fingerprint> lostChunks = new LinkedHashSet<>(walk.lostChunks());
       lost += lostChunks.size() + walk.lostObjects().size() + restoration.foundObjects();
       Set<Fingerprint> missing = new LinkedHashSet<>(lostChunks);
-      missing.addAll(restoration.missingBases(lostChunks));
+      missing.addAll(removed.lostChunks());
+      missing.addAll(restoration.missingBases(missing));
       search(
           workspace,
           new MissingChunks(restoration, workspace.store().fingerprints(), missing),
           affected,
           sources);
       restoration.salvageDependents();
+      // What only removed versions need is not damage, so it counts only if it is found.
+      long regained =
+          removed.lostChunks().stream()
+              .filter(chunk -> !lostChunks.contains(chunk) && restoration.has(chunk))
+              .count();
+      lost += regained;
+      restored += regained;
       int sought = lostChunks.size();
       lostChunks.removeIf(restoration::has);
       restored += sought - lostChunks.size() + restoration.foundObjects();
@@ -420,6 +431,27 @@ public final class Repair {
       if (!absent.isEmpty()) {
         condemnAbsentUnlessNeeded(workspace);
       }
+    }
+  }
+
+  private static List<Fingerprint> affected(
+      List<Fingerprint> manifests, LossWalk walk, SpareObjects spares) throws IOException {
+    List<Fingerprint> affected = new ArrayList<>();
+    for (Fingerprint manifest : manifests) {
+      spares.beginVersion(manifest);
+      if (walk.walk(manifest)) {
+        affected.add(manifest);
+      }
+    }
+    return affected;
+  }
+
+  private static List<Fingerprint> keptRemovals(Workspace workspace) throws IOException {
+    try {
+      return new KeptRemovals(workspace).manifests();
+    } catch (StoreException e) {
+      DebugLog.ignored("other damage hides the removed versions", e);
+      return List.of();
     }
   }
 

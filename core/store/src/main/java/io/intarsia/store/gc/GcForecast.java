@@ -16,13 +16,16 @@ final class GcForecast {
   private final Marks marks;
   private final Layout layout;
   private final Set<Long> activeSessions;
+  private final Set<PackId> pinned;
 
-  GcForecast(StoreParts parts, Marks marks, Layout layout, Set<Long> activeSessions) {
+  GcForecast(
+      StoreParts parts, Marks marks, Layout layout, Set<Long> activeSessions, Set<PackId> pinned) {
     this.files = new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
     this.condemned = parts.index().view().condemned();
     this.marks = marks;
     this.layout = layout;
     this.activeSessions = activeSessions;
+    this.pinned = pinned;
   }
 
   /** Makes the plan; {@code uses} is {@code marked} without the delta bases being replaced. */
@@ -62,7 +65,9 @@ final class GcForecast {
     for (PackUse use : uses) {
       PackId id = use.pack().id();
       byte state = changes.getOrDefault(id, condemned.state(id));
-      if (state == Condemned.RETIRED && !activeSessions.contains(id.session())) {
+      if (state == Condemned.RETIRED
+          && !activeSessions.contains(id.session())
+          && !pinned.contains(id)) {
         rewritten.add(id);
       }
     }

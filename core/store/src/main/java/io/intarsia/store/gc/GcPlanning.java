@@ -30,6 +30,7 @@ final class GcPlanning implements AutoCloseable {
   private final Set<Long> activeSessions;
   private final Marks marks;
   private final ReferenceWalk walk;
+  private final Remnants remnants;
   private final List<Fingerprint> readFirst;
   private final Layout layout;
   private final BaseMarks bases;
@@ -52,6 +53,7 @@ final class GcPlanning implements AutoCloseable {
     this.budget = new RewriteBudget(store, before, limit);
     this.marks = new Marks(before);
     this.walk = new ReferenceWalk(store.reader(), marks::markObject);
+    this.remnants = new Remnants(store, marks);
     mark();
     this.readFirst = optimized.readFirst();
     this.layout = layout(optimized, before);
@@ -68,9 +70,11 @@ final class GcPlanning implements AutoCloseable {
   }
 
   private void mark() throws IOException {
-    for (Fingerprint root : roots.roots().objects()) {
+    RootsSource.Roots now = roots.roots();
+    for (Fingerprint root : now.objects()) {
       walk.walk(root, new Marking(marks));
     }
+    remnants.mark(now.incomplete());
   }
 
   private void markBases(IndexView view, Map<PackId, PackUse> uses) throws IOException {
@@ -146,7 +150,8 @@ final class GcPlanning implements AutoCloseable {
             store.settings(),
             layout,
             budget);
-    GcForecast forecast = new GcForecast(parts, marks, layout, activeSessions);
+    remnants.retire(changes, now.condemned());
+    GcForecast forecast = new GcForecast(parts, marks, layout, activeSessions, remnants.pinned());
     return forecast.plan(marked, uses, replacement, changes, deadPart, budget.deferredBytes());
   }
 

@@ -25,6 +25,14 @@ public interface RootsSource {
   /** Called with the stored bytes of such frames' packs, if any, before they are rewritten. */
   default void converting(long packBytes) throws IOException {}
 
-  /** The root objects as of record number {@code lastRecord}. */
-  record Roots(Collection<Fingerprint> objects, long lastRecord) {}
+  /**
+   * The root objects as of record number {@code lastRecord}.
+   *
+   * @param incomplete further roots, which have lost data; what is left of them is kept
+   */
+  record Roots(Collection<Fingerprint> objects, long lastRecord, List<Fingerprint> incomplete) {
+    public Roots(Collection<Fingerprint> objects, long lastRecord) {
+      this(objects, lastRecord, List.of());
+    }
+  }
 }

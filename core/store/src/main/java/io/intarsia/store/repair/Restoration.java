@@ -249,8 +249,10 @@ public final class Restoration implements AutoCloseable {
   }
 
   /**
-   * Publishes and condemns the damaged packs. Unless everything needed is {@code complete}, also
-   * retires packs that reference lost data, so that check-ins do not use them.
+   * Publishes and condemns the damaged packs. Also retires packs that reference lost data, so that
+   * check-ins do not use them.
+   *
+   * @param complete whether the existing versions have all their data
    */
   public void finish(boolean complete) throws IOException {
     finish(complete, Set.of());
@@ -269,13 +271,15 @@ public final class Restoration implements AutoCloseable {
       Map<PackId, Byte> changes = new HashMap<>();
       damaged.forEach(pack -> changes.put(pack, Condemned.CONDEMNED));
       Condemned now = Condemned.read(parts.blobs());
-      if (!complete) {
+      if (!complete || !damaged.isEmpty()) { // a removed version may need what was lost
         IndexView then = view.with(now.next(changes));
         for (PackId pack : new ClosureCheck(parts.blobs(), then).incomplete()) {
           if (then.isLive(pack)) {
             changes.put(pack, Condemned.RETIRED);
           }
         }
+      }
+      if (!complete) {
         changes.keySet().removeIf(pack -> damaged.contains(pack) && absent.contains(pack));
       }
       // the intact copies may be in an unsynced segment

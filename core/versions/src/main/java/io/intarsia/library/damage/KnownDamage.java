@@ -54,6 +54,14 @@ public final class KnownDamage {
     }
   }
 
+  /** Marks a version as damaged. Called under the commit lock, before its record is written. */
+  public static void mark(Workspace workspace, VersionId version, long lost) throws IOException {
+    DamageMarks now = stored(workspace);
+    Map<VersionId, Long> versions = new HashMap<>(now.versions());
+    versions.put(version, lost);
+    new DamageMarks(now.packs(), versions).write(workspace.location(), workspace.keys());
+  }
+
   /** Verifies the {@link #packs}, and marks the versions that need lost data. */
   public static DamageMarks assess(Workspace workspace) throws IOException {
     Set<PackId> suspects = packs(workspace);

@@ -173,7 +173,8 @@ public final class Quarantine {
   public void requireCurrent() throws IOException {
     if (!isCurrent()) {
       throw new LibraryException(
-          "cannot store the version: damaged pack files were found in the store; run 'intarsia repair' and try again");
+          "cannot store the version: damaged pack files were found in the store; run 'intarsia"
+              + " repair' and try again");
     }
   }
 
@@ -197,9 +198,6 @@ public final class Quarantine {
 
   /** Marks a version as damaged. Called under the commit lock, before its record is written. */
   public void mark(VersionId version, long lost) throws IOException {
-    DamageMarks now = KnownDamage.stored(workspace);
-    Map<VersionId, Long> versions = new HashMap<>(now.versions());
-    versions.put(version, lost);
-    new DamageMarks(now.packs(), versions).write(workspace.location(), workspace.keys());
+    KnownDamage.mark(workspace, version, lost);
   }
 }

@@ -4,6 +4,8 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
+import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Position;
@@ -18,6 +20,7 @@ import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.session.Coordination;
 import io.intarsia.store.verify.LossWalk;
 import io.intarsia.store.verify.RootCheck;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings back a removed version. To gc this is a check-in of the same data: it references what is
@@ -40,27 +44,53 @@ public record Undelete(Workspace workspace, Progress progress) {
     workspace.reopenStore(); // an older session may not know what gc has freed
     Version version = find(workspace.intactCatalog(), reference);
     ImageReference exact = new ImageReference(reference.name(), (int) version.id().number());
+    Fingerprint manifest = Fingerprint.read(version.manifest(), 0);
     return workspace.storing(_ -> {
       Store store = workspace.store();
-      Fingerprint manifest = Fingerprint.read(version.manifest(), 0);
-      requireIntact(store, manifest, version, exact);
+      IOException loss = findLoss(store, manifest, version, exact);
+      if (loss != null) {
+        undeleteDamaged(manifest, version, exact, loss);
+        return exact;
+      }
       try (Inserter inserter = store.inserter()) {
         keep(store.reader(), inserter, manifest);
         inserter.seal();
-        workspace.commit(
-            inserter,
-            catalog -> {
-              Version now = find(catalog, exact);
-              if (!now.id().equals(version.id())
-                  || !Arrays.equals(now.manifest(), version.manifest())) {
-                throw new LibraryException(exact + " was changed by another command; try again");
-              }
-              return VersionRecord.of(new CatalogChange.VersionUndeleted(now.id()));
-            });
+        workspace.commit(inserter, catalog -> undeletion(catalog, version, exact));
       }
       ManifestCopies.save(workspace, manifest);
       return exact;
     });
+  }
+
+  /** No check-in can reference lost data, so this keeps gc out instead. */
+  private void undeleteDamaged(
+      Fingerprint manifest, Version version, ImageReference name, IOException loss)
+      throws IOException {
+    try (var _ = workspace.location().coordination().lock(Coordination.Lock.GC)) {
+      if (!new KeptRemovals(workspace).manifests().contains(manifest)) {
+        throw loss;
+      }
+      workspace.commit(
+          null,
+          catalog -> {
+            VersionRecord undeletion = undeletion(catalog, version, name);
+            KnownDamage.mark(workspace, version.id(), 1);
+            return undeletion;
+          });
+    }
+    KnownDamage.assess(workspace);
+    progress.note(
+        name
+            + " is damaged; run 'intarsia repair --from STORE|FILE' with a mirror or another copy");
+  }
+
+  private VersionRecord undeletion(Catalog catalog, Version version, ImageReference name)
+      throws IOException {
+    Version now = find(catalog, name);
+    if (!now.id().equals(version.id()) || !Arrays.equals(now.manifest(), version.manifest())) {
+      throw new LibraryException(name + " was changed by another command; try again");
+    }
+    return VersionRecord.of(new CatalogChange.VersionUndeleted(now.id()));
   }
 
   /** A bare name selects the version that was removed last, and a date the newest up to then. */
@@ -84,10 +114,11 @@ public record Undelete(Workspace workspace, Progress progress) {
                     .formatted(reference)));
   }
 
-  private void requireIntact(
+  /** Reads all of a version; returns null if it is intact. */
+  private @Nullable IOException findLoss(
       Store store, Fingerprint manifest, Version version, ImageReference name) throws IOException {
     if (LossWalk.of(store).walk(manifest)) {
-      throw new LibraryException(
+      return new LibraryException(
           "cannot undelete " + name + ": some of its data has been freed by gc or is lost");
     }
     try (Position position = new Position(progress, "verifying " + name)) {
@@ -95,9 +126,10 @@ public record Undelete(Workspace workspace, Progress progress) {
           RootCheck.run(store, manifest, version.sizes().dataBytes(), position);
       read.suspects().forEach(store.parts().packs()::suspect);
       IOException failure = read.failure();
-      if (failure != null) {
+      if (failure != null && !Quarantine.isDamage(failure)) {
         throw failure;
       }
+      return failure;
     }
   }
 

@@ -126,13 +126,17 @@ public final class ManifestCopies {
     return files;
   }
 
-  /** Deletes the copies of versions that were removed or have a new manifest. */
-  public static void deleteUnused(Workspace workspace) throws IOException {
+  /**
+   * Deletes the copies of versions that were removed or have a new manifest, unless gc has kept
+   * them.
+   */
+  public static void deleteUnused(Workspace workspace, Set<Fingerprint> kept) throws IOException {
     // List first: a copy is written after its record, so the catalog then knows its version.
     Set<String> unused = new HashSet<>(list(workspace));
     for (Root root : workspace.caughtUp(workspace.records()).roots()) {
       unused.remove(name(Fingerprint.read(root.manifest(), 0)));
     }
+    kept.forEach(manifest -> unused.remove(name(manifest)));
     for (String name : unused) {
       ServiceFiles.changeOrBeginAnew(workspace, name, _ -> null);
     }

@@ -14,6 +14,7 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
+import io.intarsia.store.StoreBackend;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Condemned;
@@ -111,13 +112,55 @@ class UndeleteTest {
   }
 
   @Test
-  void refusesDamagedData() throws IOException {
+  void refusesDamagedDataThatWasPurged() throws IOException {
+    runSuccessfully("remove", "web@2", "--purge");
+    loseLargestPack();
+    assertRefused("web@2", "missing");
+    assertThat(runSuccessfully("list", "--removed")).contains("web");
+  }
+
+  @Test
+  void damagedVersionStaysInStoreAndMirror() throws IOException {
+    String mirror = home.resolve("mirror").toString();
+    byte[] both = Arrays.copyOf(disk(2), 3 << 18);
+    System.arraycopy(disk(1), 0, both, 2 << 18, 1 << 18);
+    Path file = Files.write(home.resolve("both.raw"), both);
+    runSuccessfully("checkin", file.toString(), "both");
+    runSuccessfully("mirror", mirror);
+    loseLargestPack();
+    runSuccessfully("remove", "web", "--all", "--purge");
+    runSuccessfully("remove", "both@1");
+    for (int night = 0; night < 2; night++) {
+      runSuccessfully("repair");
+      runSuccessfully("gc");
+      runSuccessfully("mirror", mirror);
+    }
+
+    Run undeleted = Run.at(home, onStore("undelete", "both@1"));
+    assertThat(undeleted.status()).isEqualTo(3);
+    assertThat(undeleted.err()).contains("both@1 is damaged");
+    assertThat(StoreBackend.of(store).storedBytes("packs/")).isGreaterThan(1 << 18);
+    runSuccessfully("repair", "--from", mirror);
+    runSuccessfully("checkout", "both@1", home.resolve("out.raw").toString());
+    assertThat(home.resolve("out.raw")).hasBinaryContent(both);
+    assertThat(runSuccessfully("mirror", mirror)).doesNotContain("deleted 0 files");
+  }
+
+  @Test
+  void newVersionDoesNotReuseWhatARemovedOneHasLost() throws IOException {
+    loseLargestPack();
     runSuccessfully("remove", "web@2");
+    runSuccessfully("repair");
+    runSuccessfully("gc");
+    runSuccessfully("checkin", home.resolve("disk.raw").toString(), "again");
+    runSuccessfully("undelete", "web@2");
+    assertIntact("web", 2);
+  }
+
+  private void loseLargestPack() throws IOException {
     try (Stream<Path> files = Files.walk(store.resolve("packs"))) {
       Files.delete(files.max(Comparator.comparingLong(f -> f.toFile().length())).orElseThrow());
     }
-    assertRefused("web@2", "missing");
-    assertThat(runSuccessfully("list", "--removed")).contains("web");
   }
 
   @Test
