@@ -140,12 +140,18 @@ record DroppedChanges(
         || created.base().version().imageId() != image.id()) {
       return false;
     }
+    VersionId base = created.base().version();
+    // If so, this release may be the default only because the base was removed.
+    boolean mayPrecedeBase =
+        base.number() > current.id().number()
+            || new ReleaseStates(catalog).isSuperseded(current.id());
     for (long number = catalog.lastRecord(); number > cloned; number--) {
       boolean mayHaveChosen =
           switch (change(number)) {
             case CatalogChange.DefaultSet set ->
                 set.imageId() == image.id() && !set.statuses().isEmpty();
             case CatalogChange.VersionUndeleted(VersionId id) -> id.equals(current.id());
+            case CatalogChange.VersionRemoved(VersionId id, _) -> mayPrecedeBase && id.equals(base);
             case null, default -> false;
           };
       if (mayHaveChosen) {

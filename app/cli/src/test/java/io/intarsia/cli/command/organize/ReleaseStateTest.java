@@ -208,6 +208,21 @@ class ReleaseStateTest {
   }
 
   @Test
+  void aCloneOfARemovedDefaultDoesNotReplaceThePreviousRelease() throws IOException {
+    run("add web");
+    Files.write(home.resolve("disk"), new byte[8192]);
+    run("add web", "clone web vm", "remove web@2");
+    try (LibraryServices library = open();
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      disk.write(0, new byte[] {1}, 0, 1);
+    }
+
+    assertThat(Run.at(home, "commit", "vm", "web").err()).contains("lacks the changes of web@1");
+    assertThat(states("")).isEqualTo("released* candidate");
+  }
+
+  @Test
   void onlyACompleteScanLowersTheCounts() throws IOException {
     run("add web");
     ImageReference web = new ImageReference("web", 1);
