@@ -1,6 +1,7 @@
 package io.intarsia.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Libraries;
@@ -25,6 +26,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -156,21 +158,29 @@ class RestoredDatabaseTest {
     try (ClusterLocation location = host("one")) {
       location.recover(false);
     }
+    run(
+        "one",
+        library -> {
+          library.repair(List.of(), KeySource.NONE, Progress.none());
+          assertThatThrownBy(() -> library.gc(false, Progress.none()))
+              .hasMessageContaining("on hold");
+          assertThat(LibraryServices.of(library).recovery().acceptLostRecords()).isOne();
+        });
     disks.clear();
     disks.putAll(before);
     run(
         "one",
         library -> {
           assertIntact(library, 1, 2);
-          assertThat(checkIn(library)).isEqualTo(3);
+          assertThat(checkIn(library)).isEqualTo(4); // a lost record reserves a number
         });
     run(
         "other",
         library -> {
           checkIn(library);
-          assertIntact(library, 1, 2, 3, 4);
+          assertIntact(library, 1, 2, 4, 5);
         });
-    run("one", library -> assertIntact(library, 1, 2, 3, 4));
+    run("one", library -> assertIntact(library, 1, 2, 4, 5));
     // The lost live image is set aside, because its ID will be reused.
     try (var live = Files.list(directory.resolve("one/live"))) {
       assertThat(live).singleElement().asString().contains(".lost-");

@@ -51,6 +51,13 @@ public record Timelines(Database database) {
     return Statements.query(connection, query, row -> row.getBoolean(1)).contains(true);
   }
 
+  /** Whether the database has been restored from a dump since it was last in service. */
+  public boolean isRestored() throws IOException {
+    return database.call(connection ->
+        head(connection).timeline() != 0
+            && isTrue(connection, "select origin <> intarsia_current_origin() from intarsia_log"));
+  }
+
   /** A few objects that the store's bucket must have. */
   public List<String> sampleObjects() throws IOException {
     return database.query(
@@ -123,7 +130,8 @@ public record Timelines(Database database) {
               + " clock_timestamp()) * 1000)::bigint), run = intarsia_current_run()",
           lastTimeline + 1);
       String noteOrigin =
-          "update intarsia_log set origin = intarsia_current_origin() where origin <> intarsia_current_origin()";
+          "update intarsia_log set origin = intarsia_current_origin() where origin <>"
+              + " intarsia_current_origin()";
       if (Statements.update(connection, noteOrigin) == 1) {
         endLeases(connection);
         dropJournals(connection);
@@ -149,7 +157,8 @@ public record Timelines(Database database) {
     Statements.update(
         connection,
         "insert into intarsia_lock (name, token) select unnest(?), timeline * 1000 from"
-            + " intarsia_log on conflict (name) do update set token = excluded.token, holder = null",
+            + " intarsia_log on conflict (name) do update set token = excluded.token, holder ="
+            + " null",
         (Object) Stream.of(Coordination.Lock.values()).map(Enum::name).toArray(String[]::new));
   }
 

@@ -30,9 +30,13 @@ public final class LostEnd {
   void compare(String last) throws IOException {
     List<String> ends = list(SUSPECTED);
     if (ends.stream().anyMatch(end -> end.compareTo(object(SUSPECTED + last)) > 0)) {
-      folder.bucket().put(object(CONFIRMED), new byte[1]);
+      confirm();
     }
     folder.bucket().delete(ends);
+  }
+
+  void confirm() throws IOException {
+    folder.bucket().put(object(CONFIRMED), new byte[1]);
   }
 
   public boolean isConfirmed() throws IOException {

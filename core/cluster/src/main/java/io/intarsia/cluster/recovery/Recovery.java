@@ -82,7 +82,11 @@ public record Recovery(DatabaseCheck check, RecoveryLog log, Bucket bucket, Path
 
   private boolean restartLog(Head head, boolean hasSources) throws IOException {
     check.requireOwnBucket(head.store(), hasSources);
-    List<String> entries = new LogFolder(bucket, head.store()).entries("");
+    LogFolder folder = new LogFolder(bucket, head.store());
+    if (check.timelines().isRestored()) { // hosts may have made commits since the dump
+      new LostEnd(folder).confirm();
+    }
+    List<String> entries = folder.entries("");
     String last = entries.isEmpty() ? "" : entries.getLast();
     return check.timelines().restartLog(head, last, LogNames.timeline(last));
   }
