@@ -1,13 +1,18 @@
 package io.intarsia.directory;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
+import io.intarsia.directory.names.Slots.Slot;
 import io.intarsia.directory.names.Tree;
 import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.node.ErrnoException;
@@ -20,8 +25,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,6 +187,64 @@ class StoredWhileWrittenTest {
     assertThat(stored[1] - stored[0]).isLessThan(bytes.length / 20);
     assertThat(files.host().directory()).isEmptyDirectory();
     assertThat(library.list()).isEmpty(); // hidden from users
+  }
+
+  /** The writer numbers the files in turn, so at no instant is one ahead of an earlier one. */
+  @Test
+  void checkpointHasAllOpenFilesFromOneInstant() throws Exception {
+    List<FileBytes> open = new ArrayList<>();
+    for (int size : new int[] {2 << 20, 2 << 20, 100}) {
+      byte[] name = {(byte) ('a' + open.size())};
+      var node = new Tree.NewNode(Node.FILE | 0644, 0, 0, 0, 0, null);
+      open.add(files.open(new Tree(names).create(Names.TOP, name, node).id()));
+      open.getLast().write(0, ByteBuffer.allocate(size));
+    }
+    AtomicBoolean isDone = new AtomicBoolean();
+    FutureTask<Long> writer =
+        new FutureTask<>(() -> {
+          long turn = 0;
+          while (!isDone.get()) {
+            turn++;
+            for (FileBytes file : open) {
+              file.write(0, ByteBuffer.allocate(Long.BYTES).putLong(0, turn));
+            }
+            Thread.yield();
+          }
+          return turn;
+        });
+    Thread.ofPlatform().start(writer);
+    try {
+      for (int round = 0; round < 3; round++) { // first in host files, then in overlays
+        assertThat(directory.checkpoints().takeComplete()).isEmpty();
+        List<Long> turns = turnsInCheckpoint(open);
+        assertThat(turns).isSortedAccordingTo(Comparator.reverseOrder());
+        assertThat(turns.getFirst() - turns.getLast()).isLessThanOrEqualTo(1);
+      }
+    } finally {
+      isDone.set(true);
+      assertThat(writer.get()).isPositive();
+    }
+  }
+
+  private List<Long> turnsInCheckpoint(List<FileBytes> open) throws IOException {
+    List<Long> turns = new ArrayList<>();
+    try (DirectoryCheckpoint saved =
+        requireNonNull(
+            DirectoryCheckpoint.open(directory.checkpoints().checkpoints(), temporary))) {
+      for (FileBytes file : open) {
+        Slot slot = saved.slot(file.node());
+        if (slot != null) {
+          turns.add(ByteBuffer.wrap(saved.read(slot)).getLong());
+          continue;
+        }
+        long content = saved.names().node(file.node()).bytes().content();
+        String manifest = new NodeContents(saved.names()).content(content).manifest();
+        try (ByteSource disk = directory.checkpoints().contents().library().openDisk(manifest, 0)) {
+          turns.add(ByteBuffer.wrap(disk.read(0, Long.BYTES)).getLong());
+        }
+      }
+    }
+    return turns;
   }
 
   @Test

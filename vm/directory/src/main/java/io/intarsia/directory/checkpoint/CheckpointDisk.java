@@ -5,6 +5,7 @@ import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.files.FileBytes;
+import io.intarsia.directory.files.FileCut;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
@@ -40,6 +41,7 @@ final class CheckpointDisk implements Closeable {
   private static final long TIME_RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final OpenFiles files;
+  private final FileCut cut;
   private final @Nullable DirectoryCheckpoint previous;
   private final Path path;
   private final FileChannel staged;
@@ -47,9 +49,10 @@ final class CheckpointDisk implements Closeable {
   private long end;
   private @Nullable ByteSource source;
 
-  CheckpointDisk(OpenFiles files, @Nullable DirectoryCheckpoint previous, Path path)
+  CheckpointDisk(OpenFiles files, FileCut cut, @Nullable DirectoryCheckpoint previous, Path path)
       throws IOException {
     this.files = files;
+    this.cut = cut;
     this.previous = previous;
     this.path = path;
     this.firstNewSlot = previous == null ? DirectoryCheckpoint.SLOTS_START : previous.disk().size();
@@ -107,8 +110,9 @@ final class CheckpointDisk implements Closeable {
         && old.equals(Slot.inDisk(node.id(), old.start(), node.size(), written, modified))) {
       return old;
     }
-    boolean isSettled = Math.abs(Names.now() - modified) > TIME_RESOLUTION_NANOS;
-    byte[] bytes = progress == null ? null : read(node);
+    byte[] earlier = cut.small().get(node.id());
+    boolean isSettled = earlier == null && Math.abs(Names.now() - modified) > TIME_RESOLUTION_NANOS;
+    byte[] bytes = progress == null || earlier != null ? earlier : read(node);
     if (progress == null || bytes == null) {
       return null;
     }

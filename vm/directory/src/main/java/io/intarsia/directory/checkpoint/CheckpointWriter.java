@@ -4,6 +4,7 @@ import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Version;
+import io.intarsia.directory.files.FileCut;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.directory.names.Names;
@@ -29,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores one checkpoint. The caller keeps others from adding versions or deleting host files. */
 record CheckpointWriter(
-    OpenFiles files, StoredVersions checkpoints, Cancellation cancellation, Path scratch) {
+    OpenFiles files,
+    FileCut cut,
+    StoredVersions checkpoints,
+    Cancellation cancellation,
+    Path scratch) {
   private Path database() {
     return scratch.resolve("copy.db");
   }
@@ -91,7 +96,7 @@ record CheckpointWriter(
     int number = checkpoints.nextNumber();
     new DirectoryRow(files.names()).setCheckpoint(number);
     files.names().sync(); // or the database could seem older than the checkpoint
-    try (CheckpointDisk disk = new CheckpointDisk(files, previous, scratch.resolve("disk"))) {
+    try (CheckpointDisk disk = new CheckpointDisk(files, cut, previous, scratch.resolve("disk"))) {
       RangeList slots;
       try (Names copy = Names.open(database())) {
         new DirectoryRow(copy).setCheckpoint(number);

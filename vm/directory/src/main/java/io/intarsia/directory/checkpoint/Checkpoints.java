@@ -1,6 +1,11 @@
 package io.intarsia.directory.checkpoint;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.directory.files.FileBytes;
+import io.intarsia.directory.files.FileCut;
+import io.intarsia.directory.files.FileSnapshots;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.UnusedFiles;
 import io.intarsia.directory.names.DirectoryRow;
@@ -49,7 +54,7 @@ public record Checkpoints(
    * false if there was room only for the names.
    */
   public boolean take() throws IOException {
-    return take(_ -> List.of());
+    return take(FileCut.NONE, _ -> List.of());
   }
 
   /** Like {@link #take}, but fails if changed small files were left out. */
@@ -60,16 +65,27 @@ public record Checkpoints(
   }
 
   /**
-   * Stores all pending writes first. Returns the files that could not be stored, with the cause.
+   * Stores all pending writes first, those of the open files as of one instant. Returns the files
+   * that could not be stored, with the cause.
    */
   public List<String> takeComplete() throws IOException {
     Map<Long, String> failures = new LinkedHashMap<>();
     NodeQueries nodes = new NodeQueries(files.names());
     files.flushAttributes();
-    storeAll(nodes.large(), failures);
-    storeAll(nodes.extended(), failures);
-    storeAll(nodes.unstored(), failures);
-    boolean isWhole = take(copy -> storeLate(copy, failures));
+    List<Node> inUse = new ArrayList<>();
+    storeUnused(nodes.large(), inUse, failures);
+    storeUnused(nodes.extended(), inUse, failures);
+    storeUnused(nodes.unstored(), inUse, failures);
+    boolean isWhole;
+    try (Closeable _ = storer.exclude()) { // or a file could be stored again, from a later moment
+      FileCut cut = storeOpenFiles(failures);
+      for (Node node : inUse) {
+        if (!cut.large().containsKey(node.id())) {
+          store(node, () -> storer.store(node.id()), failures);
+        }
+      }
+      isWhole = take(cut, copy -> storeLate(copy, failures));
+    }
     List<String> all = new ArrayList<>(failures.values());
     if (!isWhole) {
       all.add(SMALL_FILES);
@@ -80,16 +96,47 @@ public record Checkpoints(
     return all;
   }
 
-  private void storeAll(List<Node> nodes, Map<Long, String> failures) throws IOException {
+  private void storeUnused(List<Node> nodes, List<Node> inUse, Map<Long, String> failures)
+      throws IOException {
     for (Node node : nodes) {
-      try {
-        if (node.links() > 0 && !failures.containsKey(node.id())) {
-          storer.store(node.id());
+      if (files.users(node.id()) > 0) {
+        inUse.add(node);
+      } else {
+        store(node, () -> storer.store(node.id()), failures);
+      }
+    }
+  }
+
+  private FileCut storeOpenFiles(Map<Long, String> failures) throws IOException {
+    List<FileBytes> open = files.openAllInUse();
+    try {
+      FileCut cut = FileCut.of(open);
+      for (FileBytes file : open) {
+        FileSnapshots.Cut data = cut.large().get(file.node());
+        if (data != null) {
+          store(files.names().node(file.node()), () -> storer.store(file, data), failures);
         }
-      } catch (IOException e) {
-        if (!FileStorer.isGone(e)) {
-          failures.put(node.id(), failure(files.names(), node, e));
+      }
+      return cut;
+    } finally {
+      for (FileBytes file : open) {
+        try {
+          files.close(file);
+        } catch (IOException e) {
+          DebugLog.ignored("a file stays open until there is space", e);
         }
+      }
+    }
+  }
+
+  private void store(Node node, IoAction storing, Map<Long, String> failures) throws IOException {
+    try {
+      if (node.links() > 0 && !failures.containsKey(node.id())) {
+        storing.run();
+      }
+    } catch (IOException e) {
+      if (!FileStorer.isGone(e)) {
+        failures.put(node.id(), failure(files.names(), node, e));
       }
     }
   }
@@ -138,7 +185,7 @@ public record Checkpoints(
         : Slot.inVersion(node.id(), Math.min(maxBytes, content.size()), content);
   }
 
-  private boolean take(IoFunction<Names, List<Slot>> storeLate) throws IOException {
+  private boolean take(FileCut cut, IoFunction<Names, List<Slot>> storeLate) throws IOException {
     try (Closeable _ = storer.exclude()) {
       UnusedData unused = new UnusedData(files.names());
       List<UnusedVersion> before = unused.versions();
@@ -147,7 +194,7 @@ public record Checkpoints(
       if (!isWhole) {
         try (Closeable _ = unusedFiles.hold()) {
           isWhole =
-              new CheckpointWriter(files, checkpoints, cancellation, scratch).write(storeLate);
+              new CheckpointWriter(files, cut, checkpoints, cancellation, scratch).write(storeLate);
         } finally {
           if (!isWhole) {
             files.names().markChanged();

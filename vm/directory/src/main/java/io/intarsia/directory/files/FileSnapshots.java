@@ -44,6 +44,24 @@ public final class FileSnapshots {
     }
   }
 
+  /**
+   * The data of one instant.
+   *
+   * @param content 0 if the file was empty
+   * @param sealed what was written on that content, or null
+   */
+  public record Cut(long content, @Nullable Sealed sealed) {}
+
+  public Cut cut() throws IOException {
+    storage.lock();
+    try {
+      long content = freeze();
+      return new Cut(content, content == 0 || isStored() ? null : seal());
+    } finally {
+      storage.unlock();
+    }
+  }
+
   /** Whether the file is a content and nothing else. */
   public boolean isStored() throws IOException {
     OpenBytes open = storage.lock();

@@ -10,6 +10,7 @@ import io.intarsia.directory.names.StoredContent;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,18 @@ public final class OpenFiles implements Closeable {
     FileBytes opened = new FileBytes(names.node(node), this);
     files.put(node, new Shared(opened));
     return opened;
+  }
+
+  /** Opens once more each file that is in use and has a name. */
+  public synchronized List<FileBytes> openAllInUse() throws IOException {
+    List<Shared> used = new ArrayList<>();
+    for (Shared shared : files.values()) {
+      if (shared.users > 0 && names.node(shared.bytes.node()).links() > 0) {
+        used.add(shared);
+      }
+    }
+    used.forEach(shared -> shared.users++);
+    return used.stream().map(shared -> shared.bytes).toList();
   }
 
   /** The bytes of a node if they are open, or null. */

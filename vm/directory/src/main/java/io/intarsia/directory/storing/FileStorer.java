@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.files.FileBytes;
+import io.intarsia.directory.files.FileSnapshots;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.Sealed;
 import io.intarsia.directory.names.MissingContentException;
@@ -95,6 +96,19 @@ public final class FileStorer {
       return base;
     } finally {
       files.close(file);
+    }
+  }
+
+  /**
+   * Stores an earlier state of a file. The caller has {@linkplain #exclude excluded} others since.
+   */
+  public void store(FileBytes file, FileSnapshots.Cut cut) throws IOException {
+    if (cut.content() != 0) {
+      StoredContent base = storeContent(cut.content());
+      if (cut.sealed() != null) {
+        store(file, cut.sealed(), base);
+      }
+      file.snapshots().isStored(); // drops the overlay if it is now empty
     }
   }
 
