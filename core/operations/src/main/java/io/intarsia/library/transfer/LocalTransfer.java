@@ -37,9 +37,18 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The transfer endpoint of a store that this process accesses directly. */
-public record LocalTransfer(Workspaces workspaces) implements Transfer {
+/**
+ * The transfer endpoint of a store that this process accesses directly.
+ *
+ * @param snapshot the manifest that it sends although no visible version has it, or null
+ */
+public record LocalTransfer(Workspaces workspaces, @Nullable Fingerprint snapshot)
+    implements Transfer {
   private static final int BUFFER_BYTES = 1 << 16;
+
+  public LocalTransfer(Workspaces workspaces) {
+    this(workspaces, null);
+  }
 
   private static SharedNames names(Workspace workspace) throws IOException {
     Store store = workspace.store();
@@ -53,8 +62,11 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
 
   @Override
   public Offer offer(ImageReference version) throws IOException {
+    return offerOf(workspaces.call(workspace -> VersionFinder.version(workspace, version)));
+  }
+
+  Offer offerOf(VersionFinder.Found found) throws IOException {
     return workspaces.call(workspace -> {
-      VersionFinder.Found found = VersionFinder.version(workspace, version);
       SharedNames names = names(workspace);
       if (names instanceof KeyedNames && !workspace.isWritable()) {
         throw new LibraryException(
@@ -78,10 +90,17 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       }
       Needed.list(
           names,
-          versions.require(List.of(version), names).getFirst(),
+          openSent(version, versions, names),
           versions.require(common, names),
           new Groups(output(groups)));
     });
+  }
+
+  private Fingerprint openSent(String version, SharedVersions versions, SharedNames names)
+      throws IOException {
+    return snapshot == null
+        ? versions.require(List.of(version), names).getFirst()
+        : names.open(snapshot);
   }
 
   private static DataOutputStream output(OutputStream out) {
@@ -99,7 +118,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       SharedNames names = names(workspace);
       List<Fingerprint> readable = new ArrayList<>();
       SharedVersions versions = SharedVersions.read(workspace, names);
-      readable.addAll(versions.require(List.of(version), names));
+      readable.add(openSent(version, versions, names));
       readable.addAll(versions.require(common, names));
       Reach reach = Reach.of(workspace, names, readable, null);
       List<Group> wanted = new ArrayList<>();

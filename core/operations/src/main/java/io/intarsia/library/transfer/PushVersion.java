@@ -100,7 +100,7 @@ public final class PushVersion {
     }
   }
 
-  private PushResult run(Offer offer, @Nullable String name) throws IOException {
+  PushResult run(Offer offer, @Nullable String name) throws IOException {
     SentVersion sent =
         offer
             .version()

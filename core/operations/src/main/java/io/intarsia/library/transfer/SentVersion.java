@@ -104,6 +104,31 @@ public record SentVersion(
         request);
   }
 
+  /** The content alone, as the state of a live image at a time. */
+  SentVersion asSnapshot(String live, String owner, Instant time) {
+    return new SentVersion(
+        id,
+        live,
+        1,
+        time,
+        List.of(),
+        owner,
+        "snapshot of live/" + live,
+        ancestors,
+        sizes,
+        sourceFormat,
+        fileSystems,
+        leftOut,
+        List.of(),
+        droppedBytes,
+        dropped,
+        null,
+        null,
+        trust,
+        null,
+        null);
+  }
+
   /** A copy with new siblings, ancestors and trust, and no author. */
   SentVersion asCheckIn(
       List<Instant> otherSiblings, List<Ancestor> otherAncestors, VersionTrust ofSource) {

@@ -38,6 +38,7 @@ import io.intarsia.library.transfer.PushResult;
 import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.library.transfer.Received;
 import io.intarsia.library.transfer.Transfer;
+import io.intarsia.live.LiveReplication;
 import io.intarsia.remote.client.Retries;
 import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.remote.client.StoreProbe;
@@ -68,9 +69,10 @@ public final class TransferCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Copy all versions of all images. This includes each image's labels, description, owner,"
-              + " permissions, lock, default version and protected versions. Settings that were"
-              + " changed at the destination are not overwritten, and nothing is removed there.");
+          "Copy all versions of all images, and snapshots of the live images. This includes each"
+              + " image's labels, description, owner, permissions, lock, default version and"
+              + " protected versions. Settings that were changed at the destination are not"
+              + " overwritten, and nothing is removed there.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
@@ -255,6 +257,15 @@ public final class TransferCommand extends LibraryCommand {
             Retries.whileBroken(
                 () -> new PushAll(from, to, progress, refused, rate).run(results::add));
         copyProtection(isPush ? library : other, isPush ? other : library, refused);
+        boolean clones = !areSettingsRefused.get() && !(isPush && SshAddress.parse(store) != null);
+        LiveReplication live =
+            new LiveReplication(
+                isPush ? library : other, isPush ? other : library, clones, rate, progress);
+        for (String failure : Retries.whileBroken(() -> live.run(results::add))) {
+          program
+              .gaps()
+              .add(Gap.ofStep("live-images", "the replica lacks the latest state of " + failure));
+        }
         if (MirrorAddress.parse(store) == null) {
           new CopyRecorder(library, other, store, RETRY, progress).readAll();
         }

@@ -29,13 +29,47 @@ class MirroredLiveImagesTest {
   }
 
   @Test
-  void aRestoredStoreHasTheWritesAndAnIdleImageAddsNothing() throws IOException {
+  void aReplicaFollowsTheWritesUntilItHasItsOwn() throws IOException {
+    Path source = home.resolve(".intarsia");
+    Path replica = home.resolve("replica");
+    Run.good(home, "--store=" + replica, "init");
+    for (int night = 0; night < 3; night++) {
+      Run.good(home, "push", "--all", replica.toString());
+      assertThat(read(replica)).isEqualTo(content);
+      assertThat(Run.json(home, "push", "--all", replica.toString()).get("versions")).isEmpty();
+      write(source);
+    }
+    write(replica);
+    byte[] own = content.clone();
+    write(source);
+    assertThat(Run.good(home, "push", "--all", replica.toString()).err())
+        .contains("vm.snapshots@3");
+    assertThat(read(replica)).isEqualTo(own);
+    assertThat(Run.good(home, "--store=" + replica, "checkout", "vm.snapshots", "-").out())
+        .isEqualTo(content);
+    assertThat(Run.json(home, "versions", "base")).hasSize(1);
+  }
+
+  private void write(Path store) throws IOException {
     content[70_000]++;
-    try (Library library = Libraries.open(home.resolve(".intarsia"));
+    try (Library library = Libraries.open(store);
         LiveImages images = new LiveImages(library);
         WritableDisk disk = images.open("vm")) {
       disk.write(0, content, 0, content.length);
     }
+  }
+
+  private byte[] read(Path store) throws IOException {
+    try (Library library = Libraries.open(store);
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      return disk.read(0, content.length);
+    }
+  }
+
+  @Test
+  void aRestoredStoreHasTheWritesAndAnIdleImageAddsNothing() throws IOException {
+    write(home.resolve(".intarsia"));
     String mirror = home.resolve("mirror").toString();
     Run.good(home, "mirror", mirror);
     // Only the spare copy of the snapshot's manifest follows.
@@ -45,10 +79,6 @@ class MirroredLiveImagesTest {
 
     Path restored = home.resolve("restored");
     Run.good(home, "--store=" + restored, "mirror", "--restore", mirror);
-    try (Library library = Libraries.open(restored);
-        LiveImages images = new LiveImages(library);
-        WritableDisk disk = images.open("vm")) {
-      assertThat(disk.read(0, content.length)).isEqualTo(content);
-    }
+    assertThat(read(restored)).isEqualTo(content);
   }
 }
