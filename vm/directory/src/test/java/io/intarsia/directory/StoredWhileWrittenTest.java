@@ -208,7 +208,6 @@ class StoredWhileWrittenTest {
             for (FileBytes file : open) {
               file.write(0, ByteBuffer.allocate(Long.BYTES).putLong(0, turn));
             }
-            Thread.yield();
           }
           return turn;
         });
