@@ -503,6 +503,15 @@ def journal(store: Store) -> None:
     store.expect('log --json', 'takeover vm --force', 'commit vm from-vm', 'checkout from-vm OUT')
 
 
+@fixture('19', '237e940cb')
+def tagged_fields(store: Store) -> None:
+    """Two candidates, whose records say why they were held back."""
+    store.init()
+    store('checkin first.raw web --keep-default', 'checkin absent.raw web --derived-from web@1 --keep-default')
+    store.has_records(15)
+    store.expect_versions('web', 3, 4)
+
+
 def write(name, builds):
     commit, fill = FIXTURES[name]
     program = builds / commit / 'intarsia'
