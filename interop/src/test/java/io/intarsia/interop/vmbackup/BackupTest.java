@@ -184,7 +184,7 @@ class BackupTest {
   }
 
   @Test
-  void anEncryptedDiskGetsAnEncryptedScratchFileAndAWarning() throws IOException {
+  void anEncryptedDiskStaysEncryptedInItsScratchFileAndWhenRestored() throws IOException {
     Path plain = disk("plain.qcow2");
     Path secure = work.resolve("secure.qcow2");
     Path key = Files.writeString(work.resolve("key"), "example");
@@ -233,7 +233,34 @@ class BackupTest {
         .containsSubsequence("vdb.scratch", "<encryption format='luks'");
     assertThat(libvirt.virsh("secret-list").lines()).hasSize(1);
     assertNothingLeft("vault");
+
+    Path copies = work.resolve("copies");
+    assertThat(resident.run(cli, "restore", "vault").err()).contains("--copy DIR", "--decrypted");
+    assertThat(resident.run(cli, "restore", "vault", "--move-to", copies).status()).isZero();
+    assertThat(libvirt.virsh("dumpxml", "vault-restored")).contains(secret);
+    libvirt.virsh("destroy", "vault-restored");
+    String image = "driver=qcow2,encrypt.key-secret=s,file.filename=";
+    Tool.run(
+        "qemu-img",
+        "compare",
+        "-U",
+        "--object",
+        "secret,id=s,file=" + key,
+        "--image-opts",
+        image + secure,
+        image + copies.resolve("vault-restored-vdb.qcow2"));
+    assertThat(copies.toFile().list()).hasSize(2);
+    assertThat(libvirt.virsh("secret-list").lines()).hasSize(1);
+
     libvirt.virsh("secret-undefine", secret);
+    Cli.Outcome lacking = resident.run(cli, "restore", "vault", "--copy", copies);
+    assertThat(lacking.err()).contains("nothing was restored", secret, "--decrypted");
+    resident.run(cli, "restore", "vault", "--copy", copies, "--decrypted", "--no-start");
+    assertThat(libvirt.virsh("dumpxml", "vault-restored-2"))
+        .contains("targets=\"vdb\"")
+        .doesNotContain("<encryption");
+    libvirt.virsh("undefine", "vault-restored");
+    libvirt.virsh("undefine", "vault-restored-2");
   }
 
   @Test

@@ -167,7 +167,12 @@ class DeviceSettingsTest {
       if (isLive && !each.get("live-drops").isEmpty()) {
         expected.removeIf(setting -> setting.contains(each.get("live-drops")));
       }
-      assertThat(settings(restored, device)).as(options + " " + key(device)).isEqualTo(expected);
+      List<String> found = new ArrayList<>(settings(restored, device));
+      if (isLive && options.contains("--no-start")) {
+        expected.removeIf(setting -> setting.contains("error_policy="));
+        found.removeIf(setting -> setting.endsWith("error_policy=stop"));
+      }
+      assertThat(found).as(options + " " + key(device)).isEqualTo(expected);
     }
     for (Xml disk : restored.all("devices/disk")) {
       if (disk.get("source", "file").endsWith(".qcow2")) {

@@ -25,6 +25,11 @@ public record Tpm(Path state, String secret) {
     return null;
   }
 
+  /** libvirt's directory for the VM's TPM. */
+  public Path directory() {
+    return state.resolve("../..").normalize();
+  }
+
   /** The name of its state in a backup, which differs between TPM 1.2 and 2.0. */
   public String attachment() {
     return String.valueOf(state.getFileName());

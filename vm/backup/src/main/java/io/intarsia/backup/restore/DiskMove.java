@@ -3,17 +3,21 @@ package io.intarsia.backup.restore;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.DiskSource;
+import io.intarsia.backup.take.EncryptedScratch;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.process.ProgramOutput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +38,16 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
   void run(Map<String, DiskSource> files, Restored.Server server) throws IOException {
     for (Map.Entry<String, DiskSource> each : files.entrySet()) {
       Path file = ((DiskSource.File) each.getValue()).path();
-      List<String> words = new ArrayList<>(virsh.program());
-      // Without --transient-job, libvirt refuses to copy the disk of a persistent VM.
-      words.addAll(List.of("blockcopy", uuid, each.getKey(), "--dest", file.toString()));
-      words.addAll(List.of("--format", "qcow2", "--transient-job", "--wait", "--pivot"));
-      words.addAll(List.of("--buf-size", Integer.toString(BUFFER_BYTES)));
       progress.begin("the VM is running; moving " + each.getKey() + " to " + file, -1);
-      String failure = await(Virsh.start(words), () -> position(each.getKey()), CHECK_INTERVAL);
+      String failure = copy(each.getKey(), "", "--dest", file.toString(), "--format", "qcow2");
       progress.end();
       if (failure != null
           || !uses(file, "dumpxml", uuid)
           || !uses(file, "dumpxml", uuid, "--inactive")) {
         // Ctrl-C may end virsh before it interrupts this thread, and then suppresses the error.
         progress.note(
-            "the VM still needs its NBD server. Finish the move as described in docs/guides/restore.md, and then stop the server with: "
+            "the VM still needs its NBD server. Finish the move as described in"
+                + " docs/guides/restore.md, and then stop the server with: "
                 + server.stop());
         throw new LibraryException(
             "the VM was restored, but --move-to failed for disk %s (%s)"
@@ -56,6 +56,60 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
                     failure == null || failure.isEmpty() ? "the copy was aborted" : failure));
       }
     }
+  }
+
+  /** Gives the moved disks their own error policies back, from the VM's next start. */
+  void resetErrorPolicies(Xml stored, Set<String> targets) throws IOException {
+    Xml domain = Xml.parse(virsh.run("dumpxml", "--inactive", "--security-info", uuid));
+    for (Xml disk : domain.all("devices/disk")) {
+      String target = disk.get("target", "dev");
+      Xml driver = disk.first("driver");
+      if (driver != null && targets.contains(target)) {
+        driver.unset("error_policy", "rerror_policy");
+        stored.all("devices/disk").stream()
+            .filter(each -> each.get("target", "dev").equals(target))
+            .flatMap(each -> each.all("driver").stream())
+            .flatMap(each -> each.attributes().entrySet().stream())
+            .filter(attribute -> attribute.getKey().endsWith("error_policy"))
+            .forEach(policy -> driver.set(policy.getKey(), policy.getValue()));
+      }
+    }
+    virsh.send(domain.toString(), "define", Virsh.DOCUMENT);
+  }
+
+  /** Moves a disk to a file with this {@code encryption}. Returns why that failed, or null. */
+  @Nullable String copyEncrypted(String disk, Path file, Xml encryption) throws IOException {
+    Xml destination = Xml.create("disk").set("type", "file");
+    destination.add("driver").set("name", "qemu").set("type", "qcow2");
+    destination.add("source").set("file", file.toString()).add(encryption);
+    for (int attempt = 1; ; attempt++) {
+      long startNanos = System.nanoTime();
+      String failure = copy(disk, destination.toString(), "--xml", Virsh.DOCUMENT);
+      if (failure == null
+          || attempt == EncryptedScratch.ATTEMPTS
+          || Thread.currentThread().isInterrupted()
+          || System.nanoTime() - startNanos > CHECK_INTERVAL.toNanos()) {
+        return failure;
+      }
+      DebugLog.event("the encrypted copy did not begin; attempt {}", attempt);
+    }
+  }
+
+  private @Nullable String copy(String disk, String document, String... destination)
+      throws IOException {
+    List<String> words = new ArrayList<>(virsh.program());
+    words.addAll(List.of("blockcopy", uuid, disk));
+    words.addAll(List.of(destination));
+    // Without --transient-job, libvirt refuses to copy the disk of a persistent VM.
+    words.addAll(List.of("--transient-job", "--wait", "--pivot"));
+    words.addAll(List.of("--buf-size", Integer.toString(BUFFER_BYTES)));
+    Process copy = Virsh.start(words);
+    try (Writer in = copy.outputWriter(StandardCharsets.UTF_8)) {
+      in.write(document);
+    } catch (IOException e) {
+      DebugLog.ignored("virsh has already exited", e);
+    }
+    return await(copy, () -> position(disk), CHECK_INTERVAL);
   }
 
   /** Null if libvirt cannot tell, as when QEMU is blocked by a read. */
@@ -86,7 +140,8 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
         } else if (!isReported) {
           isReported = true;
           progress.note(
-              "the copy is making no progress; waiting for up to a day, in case the store is unreachable");
+              "the copy is making no progress; waiting for up to a day, in case the store is"
+                  + " unreachable");
         }
       }
       return copy.exitValue() == 0 ? null : ProgramOutput.errors(copy).strip();

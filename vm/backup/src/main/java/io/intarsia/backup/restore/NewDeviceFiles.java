@@ -71,21 +71,33 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
     byte[] state = machine.deviceFile(tpm.attachment());
     if (state == null) {
       warnings.accept("the TPM state is not in the backup: the guest may ask for a recovery key");
-    } else if (!Files.exists(tpm.state())) {
-      try {
-        Files.write(undo.createFile(tpm.state()), state, StandardOpenOption.SYNC);
-      } catch (AccessDeniedException e) {
-        throw new LibraryException(
-            "only root can restore the TPM state of a VM on qemu:///system; use sudo", e);
+      return;
+    }
+    try {
+      if (Files.exists(tpm.state())) {
+        if (Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
+          return;
+        }
+        warnings.accept(
+            "an earlier VM with the same UUID left another TPM state, which was moved to "
+                + moveAside(tpm.directory(), undo));
       }
-    } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
-      warnings.accept(
-          "the TPM state was not restored, because an earlier VM with the same UUID left its state"
-              + " in "
-              + tpm.state()
-              + ". To restore the state, overwrite that file with the backup's attachment "
-              + tpm.attachment()
-              + " while the VM is off");
+      Files.write(undo.createFile(tpm.state()), state, StandardOpenOption.SYNC);
+    } catch (AccessDeniedException e) {
+      throw new LibraryException(
+          "only root can restore the TPM state of a VM on qemu:///system; use sudo", e);
+    }
+  }
+
+  /** Moves the whole directory, because libvirt deletes it when the VM is undefined. */
+  private static Path moveAside(Path directory, Undo undo) throws IOException {
+    for (int n = 1; ; n++) {
+      Path aside = directory.resolveSibling(directory.getFileName() + ".old-" + n);
+      if (!Files.exists(aside)) {
+        Files.move(directory, aside);
+        undo.add(aside.toString(), () -> Files.move(aside, directory));
+        return aside;
+      }
     }
   }
 

@@ -2,7 +2,9 @@ package io.intarsia.backup.restore;
 
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.DiskSource;
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.error.LibraryException;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -56,14 +59,29 @@ record NewDisks(
     return hypervisor.directories().isSystem() ? SystemdUnits.orProcess() : new DetachedProcess();
   }
 
-  /** Returns the server of the live images; null for files. */
+  /**
+   * Returns the server of the live images; null for files.
+   *
+   * @param encryption that of the files that need one, by target
+   */
   Restored.@Nullable Server make(
-      ImageReference version, RestoreTargets places, Undo undo, Progress progress)
+      ImageReference version,
+      RestoreTargets places,
+      Map<String, Xml> encryption,
+      EncryptedCopy encrypted,
+      Undo undo,
+      Progress progress)
       throws IOException {
     List<DiskSource> disks = List.copyOf(places.disks().values());
     List<String> exports = new ArrayList<>();
     for (int number = 0; number < disks.size(); number++) {
+      Xml luks = encryption.get(places.targets().get(number));
       switch (disks.get(number)) {
+        case DiskSource.File file when luks != null -> {
+          try (ByteSource stored = library.openDisk(version, number)) {
+            encrypted.write(stored, undo.createFile(file.path()), luks);
+          }
+        }
         case DiskSource.File file -> {
           // The checkout replaces the empty file, and keeps its mode.
           Path reserved = undo.createFile(file.path());

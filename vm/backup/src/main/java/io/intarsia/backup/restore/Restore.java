@@ -56,6 +56,8 @@ public record Restore(
 
   /** A backup that has been checked against the host, and adapted to it. */
   private record Prepared(
+      RestoreRequest request,
+      Map<String, Xml> encryption,
       ImageReference version,
       StoredMachine machine,
       Hypervisor hypervisor,
@@ -89,11 +91,12 @@ public record Restore(
     }
   }
 
-  public Restored run(RestoreRequest request) throws IOException {
+  public Restored run(RestoreRequest asked) throws IOException {
     try (LiveService live = LiveService.of(library);
         Undo undo = new Undo(progress::note);
         Undo diskUndo = new Undo(progress::note)) {
-      Prepared vm = prepare(request, live);
+      Prepared vm = prepare(asked, live);
+      RestoreRequest request = vm.request();
       if (request.moveTo() != null) {
         undo.createDirectories(request.moveTo().toAbsolutePath());
       }
@@ -103,7 +106,13 @@ public record Restore(
       vm.bootFiles().write(vm.bootPlaces(), undo);
       Restored.Server server =
           new NewDisks(library, live, vm.hypervisor(), request.disks())
-              .make(vm.version(), vm.places(), diskUndo, progress);
+              .make(
+                  vm.version(),
+                  vm.places(),
+                  vm.encryption(),
+                  new EncryptedCopy(virsh, Xml.parse(vm.definition().text()), progress),
+                  diskUndo,
+                  progress);
       undo.keepAll();
       try {
         return finish(request, vm, live, server, diskUndo.keepAll());
@@ -138,6 +147,15 @@ public record Restore(
         Identity.of(
             Xml.parse(machine.definition()), domain, host, request.name(), otherHost != null);
     HostFindings findings = new HostFindings();
+    EncryptedDisks encrypted = EncryptedDisks.of(machine, domain);
+    if (!encrypted.isEmpty() && request.decrypted()) {
+      encrypted.recordDecrypted(domain);
+    } else if (!encrypted.isEmpty() && request.moveTo() != null) {
+      request = request.copyingTo(request.moveTo());
+      findings.changes().add("the disks are copied before the VM starts, because one is encrypted");
+    }
+    Map<String, Xml> encryption =
+        request.decrypted() ? Map.of() : encrypted.require(virsh, request.disks());
     UefiVariables variables = UefiVariables.of(machine);
     boolean variablesFit = hypervisor.adapt(domain, variables.size(), request.trusted(), findings);
     Networks networks = Networks.of(virsh);
@@ -159,7 +177,8 @@ public record Restore(
             places.disks(),
             UefiVariables.areUsedBy(domain) ? places.variables() : null,
             devices.media(),
-            bootPlaces);
+            bootPlaces,
+            encryption);
     Definition definition =
         Definition.of(domain.toString(), identity, storage, host, request.trusted());
     if (otherHost != null) {
@@ -170,6 +189,8 @@ public record Restore(
     boolean autostart =
         rollback == null ? machine.autostart() : rollback.get("autostart").equals("true");
     return new Prepared(
+        request,
+        encryption,
         version,
         machine,
         hypervisor,
@@ -226,8 +247,10 @@ public record Restore(
       RestoreRequest.Copies copies = new RestoreRequest.Copies(request.moveTo());
       places =
           new NewDisks(library, live, hypervisor, copies).places(identity.name(), vm.machine());
-      new DiskMove(virsh, identity.uuid(), progress).run(places.disks(), server);
+      DiskMove move = new DiskMove(virsh, identity.uuid(), progress);
+      move.run(places.disks(), server);
       diskRemoval.close();
+      move.resetErrorPolicies(vm.domain(), places.disks().keySet());
     }
     Definition definition = vm.definition();
     return new Restored(

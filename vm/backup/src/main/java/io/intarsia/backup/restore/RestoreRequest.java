@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param moveTo the directory to move live images to once the VM runs, or null
  * @param trusted whether the VM may use all host resources that its definition names
  * @param isOriginalGone whether the user knows that the VM runs on no other host
+ * @param decrypted whether disks that QEMU had encrypted are restored in plain text
  */
 public record RestoreRequest(
     String backup,
@@ -25,7 +26,24 @@ public record RestoreRequest(
     @Nullable Path moveTo,
     boolean start,
     boolean trusted,
-    boolean isOriginalGone) {
+    boolean isOriginalGone,
+    boolean decrypted) {
+
+  /** This request with {@code --copy} in place of {@code --move-to}. */
+  RestoreRequest copyingTo(Path directory) {
+    Disks copies = new Copies(directory);
+    return new RestoreRequest(
+        backup,
+        name,
+        definition,
+        networks,
+        copies,
+        null,
+        start,
+        trusted,
+        isOriginalGone,
+        decrypted);
+  }
 
   public sealed interface Disks {}
 

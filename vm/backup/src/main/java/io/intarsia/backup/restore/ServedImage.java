@@ -7,6 +7,7 @@ import io.intarsia.library.host.HostProgram;
 import io.intarsia.nbd.NbdAddress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ record ServedImage(HostImage image, Path socket) {
   }
 
   <T> T read(Work<T> work) throws IOException {
-    return serve("read", List.of("-r", "-f", image.format(), image.path().toString()), work);
+    return serve("read", List.of("-r", "-f", image.format(), image.path().toString()), "", work);
   }
 
   /** Like {@link #read}, but what the backing files hold appears as holes. */
@@ -33,17 +34,28 @@ record ServedImage(HostImage image, Path socket) {
     String name =
         "json:{\"driver\":%s,\"backing\":null,\"file\":{\"filename\":%s}}"
             .formatted(quoted(image.format()), quoted(image.path().toString()));
-    return serve("read", List.of("-r", name), work);
+    return serve("read", List.of("-r", name), "", work);
   }
 
   <T> T write(Work<T> work) throws IOException {
     return serve(
         "write to",
         List.of("--detect-zeroes=on", "-f", image.format(), image.path().toString()),
+        "",
         work);
   }
 
-  private <T> T serve(String verb, List<String> arguments, Work<T> work) throws IOException {
+  /** Like {@link #write}, for an encrypted qcow2 image. */
+  <T> T writeEncrypted(String key, Work<T> work) throws IOException {
+    String name =
+        "json:{\"driver\":\"qcow2\",\"encrypt.key-secret\":\"key\",\"file\":{\"filename\":%s}}"
+            .formatted(quoted(image.path().toString()));
+    String secret = "--object=secret,id=key,file=/dev/stdin";
+    return serve("write to", List.of("--detect-zeroes=on", secret, name), key, work);
+  }
+
+  private <T> T serve(String verb, List<String> arguments, String input, Work<T> work)
+      throws IOException {
     List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "TERM", "qemu-nbd"));
     // The page cache of a device does not show what other hosts have written.
     words.add(Files.isRegularFile(image.path()) ? "--cache=writeback" : "--cache=none");
@@ -52,6 +64,9 @@ record ServedImage(HostImage image, Path socket) {
     Process server = Virsh.start(words);
     T result = null;
     try {
+      try (Writer in = server.outputWriter()) {
+        in.write(input);
+      }
       if (NbdGreeting.await(socket, server::isAlive)) {
         NbdAddress address = new NbdAddress(null, 0, socket, "", false, null);
         try (RemoteDisk disk = RemoteDisk.openSnapshot(address, null)) {

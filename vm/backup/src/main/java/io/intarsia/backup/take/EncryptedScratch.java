@@ -22,11 +22,11 @@ import java.util.concurrent.TimeoutException;
  * libvirt could create them itself, but QEMU would then spend several seconds on key derivation
  * while the guest is frozen. A random key needs no stretching.
  */
-final class EncryptedScratch {
+public final class EncryptedScratch {
   private static final int KEY_BYTES = 32;
 
-  /** qemu-img fails now and then if the kernel reports no CPU time for its PBKDF benchmark. */
-  private static final int ATTEMPTS = 10;
+  /** QEMU fails now and then if the kernel reports no CPU time for its PBKDF benchmark. */
+  public static final int ATTEMPTS = 10;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -34,7 +34,7 @@ final class EncryptedScratch {
   private final String secret;
   private final String key;
 
-  EncryptedScratch(Virsh virsh, Vm vm) {
+  public EncryptedScratch(Virsh virsh, Vm vm) {
     this.virsh = virsh;
     // With a fixed UUID, the next backup replaces the secret of one that was killed.
     byte[] name = ("intarsia-scratch-" + vm.uuid()).getBytes(StandardCharsets.UTF_8);
@@ -50,8 +50,17 @@ final class EncryptedScratch {
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     if (!disk.isEncrypted()) {
       Virsh.qemuImg("create", "-f", "qcow2", file.toString(), Long.toString(sizeBytes));
-      return;
+    } else {
+      format(file, sizeBytes);
     }
+  }
+
+  public String key() {
+    return key;
+  }
+
+  /** Makes a file an empty, encrypted qcow2 image. */
+  public void format(Path file, long sizeBytes) throws IOException {
     String options = "encrypt.format=luks,encrypt.key-secret=key,encrypt.iter-time=1";
     List<String> command = new ArrayList<>(List.of("qemu-img", "create", "-f", "qcow2"));
     command.addAll(List.of("--object", "secret,id=key,file=/dev/stdin", "-o", options));
@@ -71,7 +80,7 @@ final class EncryptedScratch {
   }
 
   /** Gives libvirt the key, as a secret that it keeps in memory and reveals only to QEMU. */
-  void defineSecret() throws IOException {
+  public void defineSecret() throws IOException {
     Xml document = Xml.create("secret").set("ephemeral", "yes").set("private", "yes");
     document.add("uuid").setText(secret);
     document.add("description").setText("Intarsia backup scratch files");
@@ -79,13 +88,13 @@ final class EncryptedScratch {
     virsh.send(key, "secret-set-value", secret, "--file", Virsh.DOCUMENT, "--plain");
   }
 
-  /** Adds the encryption to a {@code scratch} element. */
-  void describe(Xml scratch) {
+  /** Adds the encryption to a {@code scratch} or {@code source} element. */
+  public void describe(Xml scratch) {
     Xml encryption = scratch.add("encryption").set("format", "luks");
     encryption.add("secret").set("type", "passphrase").set("uuid", secret);
   }
 
-  void undefineSecret() throws IOException {
+  public void undefineSecret() throws IOException {
     try {
       virsh.run("secret-undefine", secret);
     } catch (LibvirtException e) {

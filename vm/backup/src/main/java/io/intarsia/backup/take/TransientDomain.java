@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
  * A paused, transient domain that opens the disks of a stopped VM, since libvirt can only back up a
  * domain that has a QEMU process. No guest runs in it. libvirt destroys it when this process exits.
  */
-final class TransientDomain implements AutoCloseable {
+public final class TransientDomain implements AutoCloseable {
   private static final String PREFIX = "intarsia-backup-";
   private static final Set<String> DISK_ELEMENTS =
       Set.of("source", "backingStore", "auth", "encryption");
@@ -37,7 +37,7 @@ final class TransientDomain implements AutoCloseable {
   }
 
   /** The name and UUID of the transient domain for a VM. */
-  static Vm of(Vm vm) {
+  public static Vm of(Vm vm) {
     String name = PREFIX + vm.uuid();
     return new Vm(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString(), name);
   }
@@ -49,6 +49,13 @@ final class TransientDomain implements AutoCloseable {
   /** The target of its disk with this index: vda to vdz, then vdaa. */
   static String target(int index) {
     return (index < 26 ? "vd" : target(index / 26 - 1)) + (char) ('a' + index % 26);
+  }
+
+  /** Starts it with one writable disk, {@code vda}. */
+  public static TransientDomain writing(Virsh virsh, Vm vm, Xml definition, Xml disk)
+      throws IOException {
+    List<VmDisk> disks = VmDisk.of(virsh, List.of(disk));
+    return start(virsh, vm, definition, disks, disks);
   }
 
   /**

@@ -61,14 +61,17 @@ class NewDeviceFilesTest {
     restore("first", true);
     assertThat(warnings).isEmpty();
     restore("second", true);
-    for (String name :
-        List.of(".config/libvirt/qemu/swtpm/new/tpm2/tpm2-00.permall", "web-sda.iso")) {
+    restore("third", false);
+    String tpms = ".config/libvirt/qemu/swtpm/";
+    assertThat(home.resolve(tpms + "new/tpm2/tpm2-00.permall")).hasContent("second");
+    assertThat(home.resolve(tpms + "new.old-2")).doesNotExist();
+    for (String name : List.of(tpms + "new.old-1/tpm2/tpm2-00.permall", "web-sda.iso")) {
       assertThat(home.resolve(name)).hasContent("first");
       assertThat(Files.getPosixFilePermissions(home.resolve(name)))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
     assertThat(home.resolve("web-sda-2.iso")).hasContent("second");
-    assertThat(warnings).singleElement().asString().contains("an earlier VM with the same UUID");
+    assertThat(warnings.getFirst()).contains("an earlier VM with the same UUID", "new.old-1");
   }
 
   @Test

@@ -100,6 +100,12 @@ public final class RestoreCommand extends LibraryCommand {
           "--original-gone",
           "Continue the VM, with its UUID, its backups and connected NICs, even if it was last"
               + " backed up on another host. Use this only if it no longer runs there.");
+  private final Argument<Boolean> decrypted =
+      flag(
+          "--decrypted",
+          "Restore disks that QEMU had encrypted (LUKS) in plain text. Otherwise they are encrypted"
+              + " again, which needs their libvirt secrets, and --copy or --move-to.");
+
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done, or why it would be refused, and change nothing.");
 
@@ -131,7 +137,8 @@ public final class RestoreCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    boolean isNew = !Stream.of(copy, moveTo, definition).allMatch(Argument::isAbsent);
+    boolean isNew =
+        !Stream.of(copy, moveTo, definition).allMatch(Argument::isAbsent) || decrypted.get();
     refuseIf(
         replace.get() && (isNew || !network.get().isEmpty() || trust.get() || originalGone.get()),
         "--replace cannot be combined with options for a new VM, such as --copy or --network");
@@ -225,7 +232,8 @@ public final class RestoreCommand extends LibraryCommand {
         moveTo.orNull(),
         !noStart.get(),
         trust.get(),
-        originalGone.get());
+        originalGone.get(),
+        decrypted.get());
   }
 
   private Replace rollback(LibraryServices library, Virsh virsh) {

@@ -27,12 +27,14 @@ public record Definition(
    * @param variables the file for the UEFI variables; null for a VM without any
    * @param media the images of CD-ROM drives, by their targets
    * @param bootFiles the kernel and the files that accompany it, by their elements
+   * @param encryption the {@code encryption} elements of the new files that have one, by target
    */
   public record Storage(
       Map<String, DiskSource> disks,
       @Nullable Path variables,
       Map<String, Path> media,
-      Map<String, Path> bootFiles) {}
+      Map<String, Path> bootFiles,
+      Map<String, Xml> encryption) {}
 
   /**
    * Rewrites a stored definition.

@@ -23,7 +23,7 @@ final class Disks {
       DiskSource source = remaining.remove(disk.get("target", "dev"));
       Path medium = storage.media().get(disk.get("target", "dev"));
       if (source != null) {
-        stored(disk, source, access);
+        stored(disk, source, storage, access);
       } else if (medium != null && isDrive(disk)) {
         omit(disk);
         disk.add("source").set("file", medium.toString());
@@ -39,7 +39,7 @@ final class Disks {
       devices = devices == null ? domain.add("devices") : devices;
       Xml disk = devices.add("disk").set("device", "disk");
       disk.add("target").set("dev", each.getKey()); // libvirt derives the bus from the name
-      stored(disk, each.getValue(), access);
+      stored(disk, each.getValue(), storage, access);
       access.note(name(disk) + " was added: it is in the backup, but not in the definition");
     }
   }
@@ -48,8 +48,10 @@ final class Disks {
     return HostAccess.hostResource(source).isEmpty() && source.get("protocol").isEmpty();
   }
 
-  private static void stored(Xml disk, DiskSource source, HostAccess access) {
-    if (disk.tree().anyMatch(each -> each.name().equals("encryption"))) {
+  private static void stored(
+      Xml disk, DiskSource source, Definition.Storage storage, HostAccess access) {
+    Xml encryption = storage.encryption().get(disk.get("target", "dev"));
+    if (encryption == null && disk.tree().anyMatch(each -> each.name().equals("encryption"))) {
       access.note(name(disk) + " was encrypted by the original host, but is restored unencrypted");
     }
     SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
@@ -65,8 +67,12 @@ final class Disks {
     String format = source instanceof DiskSource.File ? "qcow2" : "raw";
     disk.all("driver").forEach(driver -> driver.set("name", "qemu").set("type", format));
     switch (source) {
-      case DiskSource.File file ->
-          disk.set("type", "file").add("source").set("file", file.path().toString());
+      case DiskSource.File file -> {
+        Xml element = disk.set("type", "file").add("source").set("file", file.path().toString());
+        if (encryption != null) {
+          element.add(encryption);
+        }
+      }
       case DiskSource.Live live -> {
         for (String setting : removeFileSettings(disk)) {
           access.note("omitted (requires --copy): the setting '" + setting + "' of " + name(disk));
@@ -75,6 +81,9 @@ final class Disks {
         nbd.set("protocol", "nbd").set("name", live.export());
         nbd.add("host").set("transport", "unix").set("socket", live.socket().toString());
         nbd.add("reconnect").set("delay", RECONNECT_SECONDS); // libvirt before 9.2 ignores it
+        // The VM then pauses while its server is away, instead of getting I/O errors.
+        disk.all("driver")
+            .forEach(driver -> driver.set("error_policy", "stop").set("rerror_policy", "stop"));
       }
     }
   }

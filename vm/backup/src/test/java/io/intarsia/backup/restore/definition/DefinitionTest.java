@@ -52,6 +52,7 @@ class DefinitionTest {
             Map.of("sda", new DiskSource.File(Path.of("/new/web.qcow2"))),
             stored.contains("<nvram") ? Path.of("/new/web.fd") : null,
             Map.of(),
+            Map.of(),
             Map.of());
     Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null, false);
     return Definition.of(stored, identity, storage, host, trusted);
@@ -77,6 +78,18 @@ class DefinitionTest {
         .hasSize(2)
         .asString()
         .contains("disk sda was encrypted", "pass-through");
+  }
+
+  @Test
+  void aLiveImagePausesTheVmOnErrors() throws IOException {
+    String stored = domain("", "");
+    Map<String, DiskSource> disks = Map.of("sda", new DiskSource.Live("web", Path.of("/socket")));
+    var storage = new Definition.Storage(disks, null, Map.of(), Map.of(), Map.of());
+    Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), EMPTY, null, false);
+    Xml vm = Xml.parse(Definition.of(stored, identity, storage, EMPTY, false).text());
+    assertThat(vm.all("devices/disk/driver").getFirst().attributes())
+        .containsEntry("error_policy", "stop")
+        .containsEntry("rerror_policy", "stop");
   }
 
   @Test
