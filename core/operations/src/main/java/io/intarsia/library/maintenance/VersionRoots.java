@@ -87,7 +87,12 @@ final class VersionRoots implements RootsSource {
     }
     kept = new HashSet<>(manifests);
     kept.addAll(incomplete);
-    return new Roots(List.copyOf(manifests), lastRecord, incomplete);
+    return losses == null
+        ? new Roots(List.copyOf(manifests), lastRecord)
+        : new Roots(
+            List.copyOf(manifests),
+            lastRecord,
+            new Incomplete(incomplete, losses.lostObjects(), losses::isAffected));
   }
 
   /** The manifests that {@link #roots} last returned. */

@@ -4,6 +4,8 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Supplies the root objects of the existing versions. Implemented by the library. */
 public interface RootsSource {
@@ -30,9 +32,13 @@ public interface RootsSource {
    *
    * @param incomplete further roots, which have lost data; what is left of them is kept
    */
-  record Roots(Collection<Fingerprint> objects, long lastRecord, List<Fingerprint> incomplete) {
+  record Roots(Collection<Fingerprint> objects, long lastRecord, Incomplete incomplete) {
     public Roots(Collection<Fingerprint> objects, long lastRecord) {
-      this(objects, lastRecord, List.of());
+      this(objects, lastRecord, new Incomplete(List.of(), Set.of(), _ -> false));
     }
   }
+
+  /** Roots with lost data; {@code isAffected} accepts what is lost or references lost data. */
+  record Incomplete(
+      List<Fingerprint> roots, Set<Fingerprint> lostObjects, Predicate<Fingerprint> isAffected) {}
 }
