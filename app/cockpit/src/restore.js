@@ -19,6 +19,7 @@ const directory = find('input', '#restore-directory');
 const networks = find('input', '#restore-networks');
 const start = find('input', '#restore-start');
 const originalGone = find('input', '#restore-original-gone');
+const decrypted = find('input', '#restore-decrypted');
 const planBox = find('div', '#restore-plan');
 const confirmation = find('input', '#restore-confirm');
 const submit = find('button', '#restore-submit');
@@ -46,6 +47,7 @@ function chosenOptions(status) {
     ...(name.value ? [`--name=${name.value}`] : []),
     ...(start.checked ? [] : ['--no-start']),
     ...(originalGone.checked ? ['--original-gone'] : []),
+    ...(decrypted.checked ? ['--decrypted'] : []),
   ];
 }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Programs that hivex writes to the registry appear in every package command. */
-class WindowsProgramsTest {
+public class WindowsProgramsTest {
   @TempDir Path tmp;
 
   @Test
@@ -87,7 +87,7 @@ class WindowsProgramsTest {
   }
 
   /** A header, and a bin with the root key, its security descriptor and free space. */
-  private static byte[] emptyHive() {
+  public static byte[] emptyHive() {
     ByteBuffer bin =
         ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN).put(ascii("hbin")).putInt(8, 4096);
     bin.putInt(32, -88)

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.Fat;
 import io.intarsia.interop.Tool;
+import io.intarsia.interop.inspect.WindowsProgramsTest;
 import io.intarsia.testing.Needs;
 import io.intarsia.testing.Privilege;
 import java.io.IOException;
@@ -531,6 +533,65 @@ class BackupTest {
     backUp("win", "--no-freeze");
     assertThat(Files.readAllLines(work.resolve("calls")))
         .containsExactly("freeze", "begin", "thaw", "freeze", "begin", "thaw", "begin");
+  }
+
+  @Test
+  void windowsIsNotFrozenWhileThatCouldBreakItsOwnBackups() throws IOException {
+    Path config = Files.createDirectories(work.resolve("Windows/System32/config"));
+    Files.write(config.resolve("SYSTEM"), WindowsProgramsTest.emptyHive());
+    Path system = Fat.make(work.resolve("windows.raw"), "", 1, 1 << 20);
+    editRegistry(
+        system,
+        """
+        add Select
+        add ControlSet001
+        cd Select
+        setval 1
+        Current
+        dword:1
+        cd \\ControlSet001
+        add Services
+        cd Services
+        add MSSQL$SHOP
+        """);
+    libvirt.define("sql", system);
+    libvirt.virsh("start", "--paused", "sql");
+    writeScript(
+        programs.resolve("virsh"),
+        """
+        case $* in
+        *guestinfo*) echo 'os.id : mswindows' ;;
+        *domfsfreeze*) echo freeze >>calls ;;
+        *domfsthaw* | *--state-paused*) ;;
+        *" dumpxml "*) /usr/bin/virsh "$@" |
+          sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
+        *) exec /usr/bin/virsh "$@" ;;
+        esac
+        """);
+    assertThat(backUp("sql").path("warnings").toString()).contains("first backup");
+    assertThat(backUp("sql").path("warnings").toString()).contains("SQL Server", "/v VssOption");
+
+    libvirt.virsh("destroy", "sql");
+    editRegistry(
+        system,
+        """
+        cd ControlSet001\\Services
+        add QEMU Guest Agent VSS Provider
+        cd QEMU Guest Agent VSS Provider
+        setval 1
+        VssOption
+        dword:5
+        """);
+    libvirt.virsh("start", "--paused", "sql");
+    backUp("sql");
+    assertThat(work.resolve("calls")).doesNotExist();
+    assertThat(backUp("sql").path("consistency").asString()).isEqualTo("frozen");
+  }
+
+  private void editRegistry(Path disk, String commands) throws IOException {
+    Files.writeString(work.resolve("script"), commands + "commit\n");
+    Tool.script(work, "hivexsh -w Windows/System32/config/SYSTEM <script");
+    Fat.mtools(disk, "mcopy", "-s", "-o", work.resolve("Windows"), "::/");
   }
 
   @Test

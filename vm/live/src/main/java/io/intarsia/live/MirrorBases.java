@@ -2,6 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.AlertingWarning;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -34,11 +35,27 @@ public final class MirrorBases {
   private final Set<String> foreignExports = new TreeSet<>();
   private boolean isMirror;
 
+  /** The exports whose bases are safe in a local copy, and those whose copies do not fit. */
+  private final Set<String> copied = new TreeSet<>();
+
+  private final Set<String> tooLarge = new TreeSet<>();
+
   /** Finds the live images, except temporary ones. If the library is a mirror, only its own. */
   public MirrorBases(LibraryServices library, Map<String, String> environment) throws IOException {
     this.library = library;
     Map<Path, Set<String>> directories =
         MirrorDirectories.find(environment, MirrorDirectories.UNITS);
+    Set<String> unfinished = new TreeSet<>();
+    for (Path directory : directories.keySet()) {
+      BaseCopyFiles.in(directory)
+          .forEach((name, copy) -> {
+            (copy.isComplete() ? copied : unfinished).add("live/" + name);
+            if (copy.lacksSpace()) {
+              tooLarge.add("live/" + name);
+            }
+          });
+    }
+    copied.removeAll(unfinished); // two mirrors may have live images of one name
     if (library.backups() instanceof StoredBackups(Workspaces store)) {
       isMirror = store.location().isMirror();
       for (Path directory : isMirror ? List.of(library.directory()) : own(store, directories)) {
@@ -80,18 +97,28 @@ public final class MirrorBases {
         isKept.put(clone.base(), clone.state() == BaseState.PROTECTED || protect(clone, progress));
       }
       if ((clone.state() == BaseState.UNKNOWN || !isKept.getOrDefault(clone.base(), false))
-          && exports.contains("live/" + clone.live().name())) {
+          && exports.contains("live/" + clone.live().name())
+          && !isCopied(clone)) {
         progress.note(lost(clone));
       }
     }
     for (String export : exports) {
-      if (foreignExports.contains(export)) {
+      if (foreignExports.contains(export) && tooLarge.contains(export)) {
+        progress.note(
+            AlertingWarning.BASE_NOT_COPIED.with(
+                "the disk %s is lost if the mirrored store removes it; free space for the mirror's local state, or move the disk to a file%s"
+                    .formatted(export, GUIDE)));
+      } else if (foreignExports.contains(export) && !copied.contains(export)) {
         progress.note(
             "the disk %s is a live image on a mirror, and this backup cannot protect its base; run 'intarsia protect' on that version in the mirrored store, or move the disk to a file"
                     .formatted(export)
                 + GUIDE);
       }
     }
+  }
+
+  private boolean isCopied(MirrorClone clone) {
+    return copied.contains("live/" + clone.live().name());
   }
 
   /** Returns false if the version's data has been freed. */
@@ -123,6 +150,9 @@ public final class MirrorBases {
   public List<String> dangers() {
     List<String> warnings = new ArrayList<>();
     for (MirrorClone clone : clones) {
+      if (isCopied(clone)) {
+        continue;
+      }
       switch (clone.state()) {
         case PROTECTED -> {}
         case UNPROTECTED -> {
@@ -144,7 +174,8 @@ public final class MirrorBases {
 
   private static String lost(MirrorClone clone) {
     return subject(clone)
-        + ", which this store no longer has; move the disk to a file before the mirror's next update, or restore the VM's newest backup"
+        + ", which this store no longer has; move the disk to a file before the mirror's next"
+        + " update, or restore the VM's newest backup"
         + GUIDE;
   }
 

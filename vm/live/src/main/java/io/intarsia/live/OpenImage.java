@@ -110,7 +110,7 @@ final class OpenImage {
         LayeredDisk.open(
             directory.layers(live),
             live.firstLayer(),
-            OpenDisk.forVm(base(library, live)),
+            BaseCopy.open(library, live, BaseCopyFiles.of(directory.of(live))),
             keys,
             keepsCommitted);
     try {

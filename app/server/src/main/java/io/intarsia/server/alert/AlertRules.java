@@ -8,6 +8,7 @@ import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.command.terminal.Times;
+import io.intarsia.library.backup.AlertingWarning;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
@@ -138,8 +139,26 @@ public final class AlertRules {
                     : backupCommand(vm, latest),
                 boot || damaged ? "" : vm.host()));
       }
+      for (AlertingWarning kind : AlertingWarning.values()) {
+        vm.warnings().stream()
+            .filter(kind::matches)
+            .findFirst()
+            .ifPresent(warning -> alerts.add(warning(vm, kind, warning, latest)));
+      }
     }
     return alerts;
+  }
+
+  private static Alert warning(
+      BackupStatus vm, AlertingWarning kind, String text, List<NightlyRun> latest) {
+    return new Alert(
+        Kind.BACKUP,
+        vm.uuid() + " " + kind,
+        vm.vm(),
+        "was backed up, but " + text,
+        List.of("backups", vm.image()),
+        backupCommand(vm, latest),
+        vm.host());
   }
 
   /** The command that backs up a VM now: through the nightly job, if its host has one. */

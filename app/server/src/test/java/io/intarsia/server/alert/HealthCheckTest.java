@@ -6,6 +6,7 @@ import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.backup.AlertingWarning;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -100,6 +101,20 @@ class HealthCheckTest {
                   && seen.images() + seen.vms().size() == 0
                   && seen.use() == null);
     }
+  }
+
+  @Test
+  void aLastingWarningOfAGoodBackupRaisesAnAlert() throws IOException {
+    List<String> warnings = List.of("other", AlertingWarning.NOT_FROZEN.with("run reg add"));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "vm", new UUID(0, 1) + "", "h", "base", 1, null, warnings, null, 0, 0));
+    assertThat(HealthCheck.of(library, null, now).alerts())
+        .filteredOn(each -> each.kind() == Kind.BACKUP)
+        .singleElement()
+        .matches(alert -> alert.text().endsWith("run reg add"));
   }
 
   @Test

@@ -12,8 +12,7 @@ public final class HostName {
   /** Reads it from the current control set of the {@code SYSTEM} hive; null if there is none. */
   public static @Nullable String of(Hive hive) throws IOException {
     Key root = hive.root();
-    String current = text(root, "Select", "Current");
-    String set = "ControlSet" + "0".repeat(Math.max(0, 3 - current.length())) + current;
+    String set = controlSet(root);
     String name = text(root, set + "\\Services\\Tcpip\\Parameters", "Hostname");
     if (name.isEmpty()) {
       // The NetBIOS name is in upper case, and has at most 15 characters.
@@ -22,7 +21,13 @@ public final class HostName {
     return name.isEmpty() ? null : name;
   }
 
-  private static String text(Key root, String path, String name) throws IOException {
+  /** The key that Windows shows as {@code CurrentControlSet}. */
+  static String controlSet(Key root) throws IOException {
+    String current = text(root, "Select", "Current");
+    return "ControlSet" + "0".repeat(Math.max(0, 3 - current.length())) + current;
+  }
+
+  static String text(Key root, String path, String name) throws IOException {
     Key key = root.find(path);
     return key == null ? "" : key.values().text(name);
   }

@@ -5,13 +5,15 @@ import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.BaseCopyFiles;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the disks of a restored VM: files, or live images and their server. */
 record NewDisks(
-    Library library, LiveService live, Hypervisor hypervisor, RestoreRequest.Disks kind) {
+    LibraryServices library, LiveService live, Hypervisor hypervisor, RestoreRequest.Disks kind) {
 
   RestoreTargets places(String vm, StoredMachine machine) throws IOException {
     if (kind instanceof RestoreRequest.Copies copies) {
@@ -63,6 +65,7 @@ record NewDisks(
    * Returns the server of the live images; null for files.
    *
    * @param encryption that of the files that need one, by target
+   * @param atEnd receives what starts the copying of a mirror's bases
    */
   Restored.@Nullable Server make(
       ImageReference version,
@@ -70,6 +73,7 @@ record NewDisks(
       Map<String, Xml> encryption,
       EncryptedCopy encrypted,
       Undo undo,
+      Undo atEnd,
       Progress progress)
       throws IOException {
     List<DiskSource> disks = List.copyOf(places.disks().values());
@@ -100,6 +104,10 @@ record NewDisks(
         case DiskSource.Live image -> {
           live.create(image.name(), version, number, null);
           undo.add("the live image " + image.name(), () -> live.discard(image.name()));
+          if (library.isMirror()) {
+            Closeable pause = BaseCopyFiles.request(library, image.name());
+            atEnd.add("the pause of the copy of " + image.name(), pause::close);
+          }
           exports.add(image.export());
         }
       }

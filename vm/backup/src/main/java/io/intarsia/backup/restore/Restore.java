@@ -16,10 +16,12 @@ import io.intarsia.backup.restore.host.Networks;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.AlertingWarning;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.live.BaseCopyFiles;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,6 +95,7 @@ public record Restore(
 
   public Restored run(RestoreRequest asked) throws IOException {
     try (LiveService live = LiveService.of(library);
+        Undo atEnd = new Undo(progress::note);
         Undo undo = new Undo(progress::note);
         Undo diskUndo = new Undo(progress::note)) {
       Prepared vm = prepare(asked, live);
@@ -112,6 +115,7 @@ public record Restore(
                   vm.encryption(),
                   new EncryptedCopy(virsh, Xml.parse(vm.definition().text()), progress),
                   diskUndo,
+                  atEnd,
                   progress);
       undo.keepAll();
       try {
@@ -164,6 +168,15 @@ public record Restore(
       NewDisks.requireWritable(directory);
     } else if (hypervisor.enforcesSelinux()) {
       findings.obstacles().add("SELinux denies QEMU access to live images (use --copy DIR)");
+    }
+    if (library.isMirror()
+        && request.disks() instanceof RestoreRequest.Program
+        && request.moveTo() == null
+        && !BaseCopyFiles.fits(details.summary().dataBytes(), library.directory())) {
+      progress.note(
+          AlertingWarning.BASE_NOT_COPIED.with(
+              "the VM loses its disks if the mirrored store removes %s; free space in %s, or move the disks to files"
+                  .formatted(version, library.directory())));
     }
     RestoreTargets places =
         new NewDisks(library, live, hypervisor, request.disks()).places(identity.name(), machine);

@@ -156,7 +156,7 @@ public record VmBackup(
         scratch.reserve();
         tracking.start();
         LiveDisks live = new LiveDisks(library, vm, mayRetry);
-        Freeze.Outcome freeze = begin(job, vm);
+        Freeze.Outcome freeze = begin(job, vm, history.last());
         String time = live.areAny() ? Instant.now().toString() : "";
         tracking.planOverlays(live);
         vm.requireSameDisks(afterBegin);
@@ -199,8 +199,9 @@ public record VmBackup(
     }
   }
 
-  private Freeze.Outcome begin(BackupJob job, LockedVm vm) throws IOException {
-    if (!request.freeze() || !Freeze.isPossible(vm)) {
+  private Freeze.Outcome begin(BackupJob job, LockedVm vm, @Nullable LastBackup last)
+      throws IOException {
+    if (!request.freeze() || !Freeze.isPossible(vm) || !mayFreeze(vm, last)) {
       Uninterrupted.run(job::begin);
       return Freeze.Outcome.NONE;
     }
@@ -212,6 +213,14 @@ public record VmBackup(
       Uninterrupted.run(job::begin);
     }
     return freeze.outcome();
+  }
+
+  private boolean mayFreeze(LockedVm vm, @Nullable LastBackup last) throws IOException {
+    String obstacle = new WindowsFreeze(library, vm).obstacle(last);
+    if (obstacle != null) {
+      progress.note(obstacle);
+    }
+    return obstacle == null;
   }
 
   /** Removes a version whose disks were written to while they were read. */

@@ -13,6 +13,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.live.BaseCopyFiles;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.MirrorDirectories;
 import io.intarsia.mirror.Rclone;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -404,6 +406,52 @@ class MirrorInPlaceTest {
     assertThat(run(0, "--store ~/mirror live").text()).contains("old@1");
     run(0, "unprotect old@1"); // gc has protected it
     assertThat(run(0, "live").err()).contains("intarsia protect old@1");
+  }
+
+  @Test
+  @Timeout(300)
+  void aCopiedBaseOutlivesItsVersion() throws Exception {
+    byte[] bytes = new byte[(3 << 20) + 512];
+    System.arraycopy(random(1, 300_000), 0, bytes, 1_000_001, 300_000);
+    bytes[bytes.length - 1] = 1;
+    checkIn("web", bytes);
+    run(0, "mirror ~/mirror");
+    run(0, "--store ~/mirror clone web vm");
+    Path state =
+        MirrorDirectories.find(environment, home).keySet().stream()
+            .filter(each -> each.startsWith(home))
+            .findFirst()
+            .orElseThrow();
+    Path hidden = home.resolve("hidden");
+
+    for (boolean isRemoved : List.of(false, true)) {
+      try (MirrorLocation location =
+              MirrorLocation.open(
+                  new DirectorySource(mirror()), _ -> state, Patience.INTERACTIVE, _ -> {});
+          Library library = library(location);
+          LiveImages live = new LiveImages(library)) {
+        LibraryServices services = LibraryServices.of(library);
+        if (!isRemoved) {
+          BaseCopyFiles.request(services, "vm").close();
+        }
+        try (ByteSource disk = live.open("vm")) {
+          long id = services.liveRecords().find("vm").id();
+          while (!Files.exists(state.resolve("live/" + id + "/base/complete"))) {
+            Thread.sleep(20);
+          }
+          assertReads(disk, bytes, 0, bytes.length);
+        }
+      }
+      if (!isRemoved) {
+        Files.move(state, hidden); // the store is on another host
+        checkIn("other", random(2, 8192));
+        for (String command : List.of("remove web --all --purge", "gc", "mirror ~/mirror")) {
+          run(0, command);
+        }
+        Files.move(hidden, state);
+      }
+    }
+    assertThat(run(0, "--store ~/mirror live").err()).doesNotContain("needs its base");
   }
 
   private void qemuIo(String request) {
