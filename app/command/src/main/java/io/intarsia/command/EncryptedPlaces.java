@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Remembers the directories in which this user has seen an encrypted store. A plain store there is
@@ -37,14 +38,16 @@ record EncryptedPlaces(Intarsia program) {
   }
 
   boolean contains(Path store) {
-    return Files.isDirectory(directory()) && Files.exists(file(store));
+    return Files.isDirectory(directory()) && files(store).stream().anyMatch(Files::exists);
   }
 
   void remember(Path store) {
     try {
-      if (!contains(store)) {
-        Files.createDirectories(directory());
-        Files.writeString(file(store), store + "\n");
+      for (Path file : files(store)) {
+        if (Files.notExists(file)) {
+          Files.createDirectories(directory());
+          Files.writeString(file, store + "\n");
+        }
       }
     } catch (IOException e) {
       DebugLog.ignored("cannot remember an encrypted store", e); // a service may have no home
@@ -55,8 +58,11 @@ record EncryptedPlaces(Intarsia program) {
     return program.userDirectory("XDG_STATE_HOME", ".local/state").resolve("encrypted");
   }
 
-  private Path file(Path store) {
-    byte[] name = store.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
-    return directory().resolve(UUID.nameUUIDFromBytes(name).toString());
+  /** A symbolic link may dangle once the disk is missing, or may be new. */
+  private List<Path> files(Path store) {
+    return Stream.of(store.toAbsolutePath().normalize(), HostStores.realPath(store))
+        .map(name -> UUID.nameUUIDFromBytes(name.toString().getBytes(StandardCharsets.UTF_8)))
+        .map(id -> directory().resolve(id.toString()))
+        .toList();
   }
 }

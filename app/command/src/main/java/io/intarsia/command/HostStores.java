@@ -167,7 +167,7 @@ final class HostStores {
     return realPath(isService ? service : store);
   }
 
-  private static Path realPath(Path store) {
+  static Path realPath(Path store) {
     try {
       return store.toRealPath();
     } catch (IOException e) {

@@ -342,6 +342,10 @@ public final class StoreAccess {
   /** Refuses an output that would replace the store's key, its cluster file or one of its files. */
   public void requireOutside(Path output) throws IOException {
     FileArguments.requireDistinct(output, keyFile.isAbsent() ? jobKeyFile : keyFile.get());
+    String command = streams.environment().getOrDefault("INTARSIA_KEY_COMMAND", "");
+    for (String word : command.split("[\\s<'\"]+", -1)) {
+      FileArguments.requireDistinct(output, Path.of(word));
+    }
     if (opensStoreItself()
         && mirror() == null
         && Files.isRegularFile(output)

@@ -66,8 +66,8 @@ public final class CheckOutCommand extends LibraryCommand {
           "--backing-file",
           "PATH",
           "With --backing: the backing file name to record in the overlay, relative to FILE."
-              + " Default: the base version's name plus .raw, such as debian@1.raw. If PATH ends in"
-              + " .qcow2, the backing format is qcow2; otherwise it is raw.");
+              + " Default: the base version's name plus .raw, such as debian@1.raw. Its extension"
+              + " gives the backing format, as for FILE.");
 
   private final Argument<Boolean> layers =
       flag(
@@ -207,6 +207,7 @@ public final class CheckOutCommand extends LibraryCommand {
             true,
             qcow2(),
             noSync.get());
+    requireOtherBackingFile(request.file());
     confirmReplacement(library, request);
     CheckOutResult result =
         original.get()
@@ -227,6 +228,16 @@ public final class CheckOutCommand extends LibraryCommand {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  private void requireOtherBackingFile(@Nullable Path target) throws IOException {
+    if (target != null && !backing.isAbsent()) {
+      Path below = target.resolveSibling(backingFile(backing.get()).name());
+      FileArguments.requireDistinct(target, below);
+      if (below.normalize().equals(target.normalize())) {
+        throw new LibraryException("'" + target + "' cannot be its own backing file");
+      }
+    }
   }
 
   private void confirmReplacement(LibraryServices library, CheckOutRequest request)
@@ -271,7 +282,8 @@ public final class CheckOutCommand extends LibraryCommand {
 
   private Qcow2StreamWriter.Backing backingFile(ImageReference reference) {
     String name = backingFile.orElse(reference + ".raw");
-    return new Qcow2StreamWriter.Backing(name, name.endsWith(".qcow2") ? "qcow2" : "raw");
+    String implied = Objects.requireNonNullElse(ImageExtensions.impliedFormat(name), "raw");
+    return new Qcow2StreamWriter.Backing(name, implied.equals("vhd") ? "vpc" : implied);
   }
 
   enum CompressOption {

@@ -15,6 +15,9 @@ public final class ImageExtensions {
 
   /** The format that a file's name implies, or null for a raw disk. */
   public static @Nullable String impliedFormat(String file) {
+    if (file.matches("(?is).*-(flat|f\\d{3,})\\.vmdk")) {
+      return null; // the raw extent of a VMDK disk
+    }
     return FORMATS.get(file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
   }
 }

@@ -38,6 +38,8 @@ class PlainCopiesTest {
 
     Run.good(home, "init");
     assertThat(Run.at(home, "checkin", disk, "web").err()).contains("an encrypted one was there");
+    String link = Files.createSymbolicLink(home.resolve("link"), store).toString();
+    assertThat(Run.at(home, "--store", link, "checkin", disk, "web").status()).isOne();
     Run.good(home, "config", "accept.decrypted", "on");
     Run.good(home, "checkin", disk, "web");
   }
