@@ -85,8 +85,8 @@ public final class VersionFinder {
       if (live.name().equals(name) && permissions.mayUse(live)) {
         return new NoSuchVersionException(
             ("there is no image '%1$s', only a live image: export it with 'intarsia nbd live/%1$s',"
-                 + " store it as an image with 'intarsia commit %1$s NEW_IMAGE', or delete it with"
-                 + " 'intarsia discard %1$s'")
+                    + " store it as an image with 'intarsia commit %1$s NEW_IMAGE', or delete it with"
+                    + " 'intarsia discard %1$s'")
                 .formatted(name));
       }
     }

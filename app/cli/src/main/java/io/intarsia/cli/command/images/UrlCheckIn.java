@@ -64,8 +64,8 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
     if (upstream != null && last.origin().source().keyring() != null && source.keyring() == null) {
       throw new LibraryException(
           ("%s was verified by a signature, but the upstream image '%s' no longer has a keyring;"
-               + " restore it in upstreams.toml, or accept unsigned releases with 'intarsia checkin"
-               + " --upstream %s %s'")
+                  + " restore it in upstreams.toml, or accept unsigned releases with 'intarsia checkin"
+                  + " --upstream %s %s'")
               .formatted(last.reference(), upstream, upstream, image));
     }
     return new UrlCheckIn(program, library, upstream)
