@@ -94,7 +94,9 @@ public final class RemoteLibrary implements InvocationHandler {
       return Operations.proxy(service, this);
     }
     if (method.getName().equals("close")) {
-      connections.close();
+      if (proxy instanceof LibraryServices) { // a service shares the library's connections
+        connections.close();
+      }
       return null;
     }
     Method local = localMethod(method);
