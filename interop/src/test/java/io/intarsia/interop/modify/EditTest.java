@@ -379,7 +379,7 @@ class EditTest {
     Path unused = Files.createDirectory(directory.resolve("unused"));
     cli.refused(reason, "mount", "encrypted", unused, "--rw");
     cli.good("checkin", encrypted, "derived", "--derived-from", "encrypted");
-    cli.good("checkin", Images.random(encrypted, 1, 4096), "encrypted");
+    cli.good("checkin", Images.random(encrypted, 1, 4096), "encrypted", "--replace");
     cli.refused(reason, "rebase", "derived", "--onto", "encrypted");
   }
 
