@@ -30,6 +30,7 @@ import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.live.LiveImages;
+import io.intarsia.mirror.PlainMirrors;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreBackend;
 import io.intarsia.store.crypt.Secret;
@@ -106,6 +107,7 @@ public final class CompleteStore implements AutoCloseable {
     good("reindex", "--text");
     view();
     good("verify", "--sample", "50%");
+    new PlainMirrors(store).accept();
 
     good("mirror", mirror.toString());
     good("mirror", mirror.toString()); // the first has added a copy of its snapshot's manifest
