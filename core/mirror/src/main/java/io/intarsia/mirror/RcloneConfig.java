@@ -57,6 +57,7 @@ record RcloneConfig(JsonNode remotes, Map<String, String> environment) {
       case "", "local", "memory" -> false;
       case "crypt" ->
           layer.setting().apply("no_data_encryption").equals("true") && exposesBase(layer, layers);
+      case "union", "combine" -> exposesBase(layer, layers);
       default ->
           layer.bases().isEmpty()
               ? Stream.of("url", "host", "endpoint")

@@ -88,7 +88,16 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
     RestoreRequest.Copies copies = new RestoreRequest.Copies(vm.file("restored"));
     RestoreRequest request =
         new RestoreRequest(
-            IMAGE, vm.identity().name(), null, Map.of(), copies, null, false, false, false, false);
+            IMAGE,
+            vm.identity().name(),
+            null,
+            Map.of(),
+            copies,
+            null,
+            false,
+            false,
+            false,
+            /* isOriginalGone= */ true);
     Restored restored =
         new Restore(library, virsh, directories.environment(), Progress.none()).run(request);
     return ((DiskSource.File) restored.disks().values().iterator().next()).path();
