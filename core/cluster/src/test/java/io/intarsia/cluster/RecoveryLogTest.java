@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -177,7 +178,8 @@ class RecoveryLogTest {
   void describesTheStoreAndTheChangesOfAnOlderRelease() throws IOException {
     cluster.run("one", GatedCluster.write("tokens", "valid"));
     cluster.sql(
-        "drop table intarsia_log, intarsia_pending, intarsia_origin; drop function intarsia_checked, intarsia_note_change cascade");
+        "drop table intarsia_log, intarsia_pending, intarsia_origin; drop function"
+            + " intarsia_checked, intarsia_note_change cascade");
     cluster.log().forEach(cluster.bucket.objects::remove);
     Path dump = server.dump(cluster.database);
     cluster.run("one", RecoveryLogTest::verify);
@@ -397,6 +399,9 @@ class RecoveryLogTest {
     server.restore(cluster.database, dump);
     cluster.bucket.objects.keySet().removeAll(Set.copyOf(cluster.log()));
     cluster.run("new", library -> library.repair(List.of(), KeySource.NONE, Progress.none()));
+    cluster.run(
+        "new",
+        library -> assertThat(LibraryServices.of(library).recovery().acceptLostRecords()).isOne());
     cluster.run("one", cluster::assertIntact);
     cluster.run("new", library -> assertThat(verify(library).damaged()).isEmpty());
   }

@@ -59,7 +59,8 @@ class NightCostTest {
    * The seed decides where Linux puts directories. Nothing is left to initialize after mounting.
    */
   private static final String EXT4 =
-      "mke2fs -q -t ext4 -b 4096 -N 12000 -g 2048 -E lazy_itable_init=0,hash_seed=00000000-0000-0000-0000-000000000001";
+      "mke2fs -q -t ext4 -b 4096 -N 12000 -g 2048 -E"
+          + " lazy_itable_init=0,hash_seed=00000000-0000-0000-0000-000000000001";
 
   private static final String XFS = "mkfs.xfs -q --unsupported -s size=512 -l size=24m";
   private static final String BTRFS = "mkfs.btrfs -q -m single";
@@ -119,7 +120,8 @@ class NightCostTest {
     String rotation = snapshot + "btrfs -q subvolume delete day-1";
     // The other files give the trees of btrfs the same depth at both scales.
     String sparse =
-        "(N=1; many plain 600); seq -f 'pwrite -q %.0fk 8k' 0 64 $((N * 3200)) | xfs_io -f logs/table";
+        "(N=1; many plain 600); seq -f 'pwrite -q %.0fk 8k' 0 64 $((N * 3200)) | xfs_io -f"
+            + " logs/table";
     String pages =
         "seq -f 'pwrite -q -S 1 %.0fk 4k' 0 128 1024 | xfs_io logs/table; seq 80000 >logs/wal";
     // A smaller change would be compared with the base, and so read twice, only at 10 N files.
@@ -220,11 +222,16 @@ class NightCostTest {
     String base = Stored.checkIn(store, before, "vm").id();
     var changes = new GivenMachine.Changes(0, FileChanges.between(before, after, BLOCK));
     CheckInRequest request = CheckInRequest.builder("vm").build();
+    // Only a backup, which has attachments, need not search the subvolumes for a package database.
+    List<Attachment> definition =
+        guest.format.equals(BTRFS)
+            ? List.of(new Attachment("domain.xml", new byte[] {0}))
+            : List.of();
     try (Library library = Libraries.open(store, KeySource.NONE);
         CountingDisk disk = new CountingDisk(FileSource.open(after))) {
       Map<String, Long> start = counts(disk);
       var machine =
-          new GivenMachine(List.of(new GivenMachine.Disk(disk, 0, changes)), List.of(), base);
+          new GivenMachine(List.of(new GivenMachine.Disk(disk, 0, changes)), definition, base);
       CheckInResult result = library.checkIn(machine, request, Progress.none());
       Map<String, Long> counts = countsSince(start, disk);
       assertThat(result.fullListings()).isEmpty();

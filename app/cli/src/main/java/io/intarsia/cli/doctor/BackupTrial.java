@@ -96,8 +96,8 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
             null,
             false,
             false,
-            false,
-            /* isOriginalGone= */ true);
+            /* isOriginalGone= */ true,
+            false);
     Restored restored =
         new Restore(library, virsh, directories.environment(), Progress.none()).run(request);
     return ((DiskSource.File) restored.disks().values().iterator().next()).path();
