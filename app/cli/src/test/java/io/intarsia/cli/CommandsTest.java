@@ -122,11 +122,13 @@ class CommandsTest {
   }
 
   @Test
-  void warnsOfRawOutputWithAContainerExtension() {
-    String file = home.resolve("out.VHDX").toString();
-    assertThat(Run.good(home, "checkout", "disk", file).err()).contains("add --format vhdx");
-    assertThat(Run.good(home, "checkout", "disk", file, "--format", "raw").err()).isEmpty();
-    assertThat(Run.good(home, "checkout", "disk", home + "/out.img").err()).isEmpty();
+  void theExtensionChoosesTheFormatUnlessOneIsGiven() throws IOException {
+    Path file = home.resolve("out.VHDX");
+    Run.good(home, "checkout", "disk", file.toString());
+    assertThat(Files.readAllBytes(file)).startsWith('v', 'h', 'd', 'x');
+    Run.good(home, "checkout", "disk", file.toString(), "--format", "raw");
+    Run.good(home, "checkout", "disk", home + "/out.img");
+    assertThat(file).hasSameBinaryContentAs(home.resolve("out.img"));
   }
 
   @Test

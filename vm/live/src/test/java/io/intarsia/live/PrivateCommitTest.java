@@ -219,7 +219,7 @@ class PrivateCommitTest {
       CheckInResult version =
           Objects.requireNonNull(onSecond.commit("vm", "web", null, Progress.none()));
       assertThat(version.image() + "@" + version.version()).isEqualTo("web@2");
-      assertThat(version.notes()).anyMatch(note -> note.contains("clone"));
+      assertThat(second.versions("web").getLast().isDefault()).isTrue();
       assertThat(second.versions("web").getLast().derivedFrom()).isEqualTo("web@1");
       assertThat(onSecond.find("vm").committedAt()).isNull();
       assertThat(stored(onSecond, "vm", 0)).isEqualTo(1);

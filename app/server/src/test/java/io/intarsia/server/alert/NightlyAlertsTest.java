@@ -45,7 +45,7 @@ class NightlyAlertsTest {
     assertThat(NightlyAlerts.of(List.of(run), List.of(), at(2)))
         .singleElement()
         .asString()
-        .contains("push: " + why, "upgrading.md");
+        .contains("push: " + why, "keys.md");
   }
 
   /** The job of the default settings file has just succeeded. */
