@@ -9,6 +9,7 @@ import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.defaults.ReleaseRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
@@ -147,7 +148,12 @@ class VagrantCatalogTest {
     tar.add("box.img", 0644, 0, text("x".repeat(8192)));
     ByteSource box = tar.finish();
     Path file = Files.write(home.resolve("box"), box.read(0, (int) box.size()));
-    var request = CheckInRequest.builder(name).file(file).message(message).build();
+    var request =
+        CheckInRequest.builder(name)
+            .file(file)
+            .message(message)
+            .release(ReleaseRequest.NONE.replacing())
+            .build();
     library.checkIn(request.withDerivedFrom(parent), Progress.none());
   }
 
