@@ -9,6 +9,7 @@ import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.CloudFiles;
 import io.intarsia.library.fixture.Seeded;
@@ -58,6 +59,7 @@ class OutdatedImagesTest {
                 return switch (method.getName()) {
                   case "images" -> List.copyOf(images.values());
                   case "lateParents" -> Map.of();
+                  case "status" -> VersionStatus.NONE;
                   case "image" -> images.get((Long) arguments[0]);
                   case "version" -> versions.get((VersionId) arguments[0]);
                   case "eachVersion" -> {
