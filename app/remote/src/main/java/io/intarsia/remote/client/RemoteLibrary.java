@@ -94,7 +94,8 @@ public final class RemoteLibrary implements InvocationHandler {
       return Operations.proxy(service, this);
     }
     if (method.getName().equals("close")) {
-      if (proxy instanceof LibraryServices) { // a service shares the library's connections
+      // A service shares the library's connections.
+      if (LibraryServices.class.isInstance(proxy)) {
         connections.close();
       }
       return null;
